@@ -47,12 +47,18 @@ pub enum PartPlace {
 /// Why a file cannot be read as a backup.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum BackupError {
+    /// The file does not start with the magic bytes of a backup.
     #[error("this is no backup")]
     NoBackup,
+    /// The header is truncated, or does not match its hash.
     #[error("the backup is damaged")]
     Damaged,
+    /// A newer program wrote the file.
     #[error("the backup has version {version}, which is newer than this program")]
-    Newer { version: u16 },
+    Newer {
+        /// The version in the file's header.
+        version: u16,
+    },
 }
 
 /// A backup that is being written.
@@ -75,6 +81,7 @@ impl BackupSealer {
             Padding::None,
             rng,
         );
+
         let mut header = [MAGIC.as_slice(), &VERSION.to_le_bytes(), &id, &sealed].concat();
         let hash = sha256(&[&header]);
         header.extend_from_slice(&hash);
@@ -85,14 +92,19 @@ impl BackupSealer {
     ///
     /// # Panics
     /// If the plaintext is longer than [`BACKUP_PART_MAX_BYTES`].
-    pub fn part(&mut self, plaintext: &[u8], place: PartPlace, rng: &mut dyn CryptoRng) -> Vec<u8> {
+    pub fn part(
+        &mut self,
+        plaintext: &[u8],
+        position: PartPlace,
+        rng: &mut dyn CryptoRng,
+    ) -> Vec<u8> {
         assert!(
             plaintext.len() <= BACKUP_PART_MAX_BYTES,
             "a part of {} bytes",
             plaintext.len()
         );
 
-        let aad = part_aad(&self.id, self.next, place);
+        let aad = part_aad(&self.id, self.next, position);
         self.next += 1;
         let mut part = seal_behind(
             &[0; 4],
@@ -118,6 +130,9 @@ pub struct BackupHeader {
 
 impl BackupHeader {
     /// Parses the first [`BACKUP_HEADER_BYTES`] of a file, or all of a shorter one.
+    ///
+    /// # Errors
+    /// [`BackupError`] if the file is not a backup, is damaged, or has a newer version.
     pub fn read(bytes: &[u8]) -> Result<BackupHeader, BackupError> {
         if !bytes.starts_with(MAGIC) {
             return Err(BackupError::NoBackup);
@@ -126,18 +141,18 @@ impl BackupHeader {
         let bytes = bytes
             .first_chunk::<BACKUP_HEADER_BYTES>()
             .ok_or(BackupError::Damaged)?;
-        let (said, hash) = bytes.split_at(UNHASHED_BYTES);
-        if !ct_eq(&sha256(&[said]), hash) {
+        let (content, hash) = bytes.split_at(UNHASHED_BYTES);
+        if !ct_eq(&sha256(&[content]), hash) {
             return Err(BackupError::Damaged);
         }
 
-        let version = u16::from_le_bytes([said[8], said[9]]);
+        let version = u16::from_le_bytes([content[8], content[9]]);
         if version > VERSION {
             return Err(BackupError::Newer { version });
         }
 
-        let sealed = said[26..].first_chunk().ok_or(BackupError::Damaged)?;
-        let id = said[10..].first_chunk().ok_or(BackupError::Damaged)?;
+        let sealed = content[26..].first_chunk().ok_or(BackupError::Damaged)?;
+        let id = content[10..].first_chunk().ok_or(BackupError::Damaged)?;
         Ok(BackupHeader {
             id: *id,
             sealed: *sealed,
@@ -180,12 +195,12 @@ impl BackupOpener {
     pub fn part(
         &mut self,
         sealed: &[u8],
-        place: PartPlace,
+        position: PartPlace,
     ) -> Result<Zeroizing<Vec<u8>>, OpenError> {
         let plaintext = open(
             &self.key,
             Domain::Backup,
-            &part_aad(&self.id, self.next, place),
+            &part_aad(&self.id, self.next, position),
             sealed,
             Padding::None,
         )?;
@@ -200,11 +215,11 @@ fn header_aad(id: &[u8; 16]) -> Vec<u8> {
     Aad::new(b"backup-header").id(id).finish()
 }
 
-fn part_aad(id: &[u8; 16], index: u64, place: PartPlace) -> Vec<u8> {
+fn part_aad(id: &[u8; 16], index: u64, position: PartPlace) -> Vec<u8> {
     Aad::new(b"backup-part")
         .id(id)
         .u64(index)
-        .u8(u8::from(place == PartPlace::Last))
+        .u8(u8::from(position == PartPlace::Last))
         .finish()
 }
 

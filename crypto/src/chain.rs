@@ -38,12 +38,16 @@ impl ChainValue {
         let mut okm = Zeroizing::new([0; 96]);
         let info: [&[u8]; 3] = [b"allod/chain/1", log_id, &sequence.to_le_bytes()];
         hkdf(&[0; 32], &[self.0.expose()], &info, okm.as_mut_slice());
-        let key = |part: usize| {
+
+        let key_at = |index: usize| {
             let mut bytes = [0; 32];
-            bytes.copy_from_slice(&okm[part * 32..(part + 1) * 32]);
+            bytes.copy_from_slice(&okm[index * 32..(index + 1) * 32]);
             SecretKey::from_bytes(bytes)
         };
-        (ChainValue(key(0)), key(1), key(2))
+        let next_value = ChainValue(key_at(0));
+        let body_key = key_at(1);
+        let payload_key = key_at(2);
+        (next_value, body_key, payload_key)
     }
 }
 

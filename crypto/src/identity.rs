@@ -25,10 +25,12 @@ pub struct NonContributory;
 pub struct SigningIdentity(SigningKey);
 
 impl SigningIdentity {
+    /// Generates a fresh key.
     pub fn random(rng: &mut dyn CryptoRng) -> SigningIdentity {
         SigningIdentity::from_bytes(SecretKey::random(rng).expose())
     }
 
+    /// Restores a key from the seed that [`SigningIdentity::to_bytes`] returned.
     pub fn from_bytes(seed: &[u8; 32]) -> SigningIdentity {
         SigningIdentity(SigningKey::from_bytes(seed))
     }
@@ -38,6 +40,7 @@ impl SigningIdentity {
         Zeroizing::new(self.0.to_bytes())
     }
 
+    /// The public key, which verifies this key's signatures.
     pub fn public(&self) -> VerifyKey {
         VerifyKey(self.0.verifying_key().to_bytes())
     }
@@ -57,14 +60,17 @@ impl SigningIdentity {
 pub struct VerifyKey([u8; 32]);
 
 impl VerifyKey {
+    /// Wraps an encoded point, without validating it.
     pub fn from_bytes(bytes: [u8; 32]) -> VerifyKey {
         VerifyKey(bytes)
     }
 
+    /// The encoded point.
     pub fn to_bytes(self) -> [u8; 32] {
         self.0
     }
 
+    /// Borrows the encoded point.
     pub fn as_bytes(&self) -> &[u8; 32] {
         &self.0
     }
@@ -99,10 +105,12 @@ impl VerifyKey {
 pub struct AgreementIdentity(StaticSecret);
 
 impl AgreementIdentity {
+    /// Generates a fresh key.
     pub fn random(rng: &mut dyn CryptoRng) -> AgreementIdentity {
         AgreementIdentity::from_bytes(SecretKey::random(rng).expose())
     }
 
+    /// Restores a key from the scalar that [`AgreementIdentity::to_bytes`] returned.
     pub fn from_bytes(bytes: &[u8; 32]) -> AgreementIdentity {
         AgreementIdentity(StaticSecret::from(*bytes))
     }
@@ -112,6 +120,7 @@ impl AgreementIdentity {
         Zeroizing::new(self.0.to_bytes())
     }
 
+    /// The X25519 public key.
     pub fn public(&self) -> [u8; 32] {
         PublicKey::from(&self.0).to_bytes()
     }
@@ -120,8 +129,8 @@ impl AgreementIdentity {
     ///
     /// # Errors
     /// [`NonContributory`] if that key is of small order.
-    pub fn dh(&self, theirs: &[u8; 32]) -> Result<SecretKey, NonContributory> {
-        let shared = self.0.diffie_hellman(&PublicKey::from(*theirs));
+    pub fn dh(&self, peer_public: &[u8; 32]) -> Result<SecretKey, NonContributory> {
+        let shared = self.0.diffie_hellman(&PublicKey::from(*peer_public));
         if shared.was_contributory() {
             Ok(SecretKey::from_bytes(shared.to_bytes()))
         } else {

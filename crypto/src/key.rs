@@ -18,6 +18,7 @@ const NO_SALT: [u8; 32] = [0; 32];
 pub struct SecretKey(Box<[u8; 32]>);
 
 impl SecretKey {
+    /// Generates a fresh key.
     pub fn random(rng: &mut dyn CryptoRng) -> SecretKey {
         let mut key = SecretKey::empty();
         rng.fill_bytes(key.0.as_mut_slice());
@@ -78,6 +79,7 @@ impl SecretKey {
         &self.0
     }
 
+    /// Derives a key with HKDF-SHA256 from the concatenated parts of `ikm` and `info`.
     pub(crate) fn extract(salt: &[u8], ikm: &[&[u8]], info: &[&[u8]]) -> SecretKey {
         let mut key = SecretKey::empty();
         hkdf(salt, ikm, info, key.0.as_mut_slice());
@@ -137,10 +139,10 @@ pub fn hmac32(key: &SecretKey, parts: &[&[u8]]) -> [u8; 32] {
 
 /// The first 16 bytes of [`hmac32`], for tags and pseudonyms.
 pub fn hmac16(key: &SecretKey, parts: &[&[u8]]) -> [u8; 16] {
-    let whole = Zeroizing::new(hmac32(key, parts));
-    let mut half = [0; 16];
-    half.copy_from_slice(&whole[..16]);
-    half
+    let mac = Zeroizing::new(hmac32(key, parts));
+    let mut truncated = [0; 16];
+    truncated.copy_from_slice(&mac[..16]);
+    truncated
 }
 
 /// SHA-256 over concatenated parts. The caller must add the lengths of variable parts.

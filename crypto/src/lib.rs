@@ -28,13 +28,17 @@
 //! #     type Error = Infallible;
 //! #     fn try_next_u32(&mut self) -> Result<u32, Infallible> { Ok(7) }
 //! #     fn try_next_u64(&mut self) -> Result<u64, Infallible> { Ok(7) }
-//! #     fn try_fill_bytes(&mut self, bytes: &mut [u8]) -> Result<(), Infallible> { bytes.fill(7); Ok(()) }
+//! #     fn try_fill_bytes(&mut self, bytes: &mut [u8]) -> Result<(), Infallible> {
+//! #         bytes.fill(7);
+//! #         Ok(())
+//! #     }
 //! # }
 //! # impl rand_core::TryCryptoRng for NotRandom {}
 //! # round_trip(&mut NotRandom);
 //! ```
 
 #![forbid(unsafe_code)]
+#![deny(missing_docs)]
 
 /// Implements a `Debug` that prints only the type's name, so that no key can reach a log.
 macro_rules! opaque_debug {

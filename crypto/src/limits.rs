@@ -18,13 +18,17 @@ pub const BACKUP_PART_MAX_BYTES: usize = 4 * SEAL_CHUNK_BYTES;
 
 /// Argon2's memory cost. One try takes about 130 ms on one core of a small server.
 pub const PASSPHRASE_MEMORY_KIB: u32 = 64 * 1024;
+/// Argon2's time cost, in passes over the memory.
 pub const PASSPHRASE_PASSES: u32 = 3;
+/// Argon2's degree of parallelism.
 pub const PASSPHRASE_LANES: u32 = 1;
 
 /// The most memory that a vault file may demand. These maximums keep a damaged or hostile file from
 /// exhausting memory or taking minutes.
 pub const PASSPHRASE_MEMORY_MAX_KIB: u32 = 1024 * 1024;
+/// The most passes that a vault file may demand.
 pub const PASSPHRASE_PASSES_MAX: u32 = 10;
+/// The most lanes that a vault file may demand.
 pub const PASSPHRASE_LANES_MAX: u32 = 4;
 
 /// The longest text that is parsed as a recovery phrase. It allows for 24 words of at most 8

@@ -39,18 +39,20 @@ pub(crate) enum Turn {
 pub(crate) struct Handshake(HandshakeState);
 
 impl Handshake {
+    /// Starts a handshake of this Noise pattern. `peer_static` is given if the pattern knows it
+    /// beforehand.
     pub(crate) fn new(
         pattern: &'static str,
-        turn: Turn,
-        mine: &AgreementIdentity,
-        theirs: Option<&[u8; 32]>,
+        role: Turn,
+        identity: &AgreementIdentity,
+        peer_static: Option<&[u8; 32]>,
         psk: &SecretKey,
         prologue: &[u8],
         rng: &mut dyn CryptoRng,
     ) -> Result<Handshake, HandshakeError> {
-        let private = mine.to_bytes();
+        let private = identity.to_bytes();
         let seed = ephemeral_seed(&private, rng);
-        Handshake::build(pattern, turn, &private, seed, theirs, psk, prologue)
+        Handshake::build(pattern, role, &private, seed, peer_static, psk, prologue)
     }
 
     /// A responder that only checks whether a first message is genuine. It must never answer.
@@ -73,10 +75,10 @@ impl Handshake {
 
     fn build(
         pattern: &'static str,
-        turn: Turn,
+        role: Turn,
         private: &[u8; DH_BYTES],
         seed: SecretKey,
-        theirs: Option<&[u8; 32]>,
+        peer_static: Option<&[u8; 32]>,
         psk: &SecretKey,
         prologue: &[u8],
     ) -> Result<Handshake, HandshakeError> {
@@ -86,19 +88,20 @@ impl Handshake {
             .and_then(|builder| builder.psk(0, psk.expose()))
             .and_then(|builder| builder.prologue(prologue))
             .map_err(|_| HandshakeError)?;
-        if let Some(theirs) = theirs {
+        if let Some(peer_static) = peer_static {
             builder = builder
-                .remote_public_key(theirs)
+                .remote_public_key(peer_static)
                 .map_err(|_| HandshakeError)?;
         }
 
-        let state = match turn {
+        let state = match role {
             Turn::First => builder.build_initiator(),
             Turn::Second => builder.build_responder(),
         };
         state.map(Handshake).map_err(|_| HandshakeError)
     }
 
+    /// Returns our next handshake message, which carries `payload`.
     pub(crate) fn write(&mut self, payload: &[u8]) -> Result<Vec<u8>, HandshakeError> {
         let mut message = vec![0; payload.len() + 2 * (DH_BYTES + TAG_BYTES)];
         let length = self
@@ -109,6 +112,7 @@ impl Handshake {
         Ok(message)
     }
 
+    /// Processes the peer's next handshake message, and returns its payload.
     pub(crate) fn read(&mut self, message: &[u8]) -> Result<Zeroizing<Vec<u8>>, HandshakeError> {
         let mut payload = Zeroizing::new(vec![0; message.len()]);
         let length = self
@@ -126,6 +130,7 @@ impl Handshake {
             .and_then(|key| key.try_into().ok())
     }
 
+    /// Returns the keys that the handshake yields. Fails if a message is still outstanding.
     pub(crate) fn finish(mut self) -> Result<Split, HandshakeError> {
         if !self.0.is_handshake_finished() {
             return Err(HandshakeError);
@@ -136,10 +141,10 @@ impl Handshake {
             .get_handshake_hash()
             .try_into()
             .map_err(|_| HandshakeError)?;
-        let (first, second) = self.0.dangerously_get_raw_split();
+        let (initiator_key, responder_key) = self.0.dangerously_get_raw_split();
         Ok(Split {
-            from_first: SecretKey::from_bytes(first),
-            from_second: SecretKey::from_bytes(second),
+            from_first: SecretKey::from_bytes(initiator_key),
+            from_second: SecretKey::from_bytes(responder_key),
             hash,
         })
     }
@@ -248,10 +253,10 @@ impl Dh for X25519 {
     }
 
     fn dh(&self, pubkey: &[u8], out: &mut [u8]) -> Result<(), snow::Error> {
-        // `snow` hands over a buffer longer than the key.
-        let theirs = pubkey.first_chunk().ok_or(snow::Error::Dh)?;
+        // `snow` passes a buffer that is longer than the key.
+        let peer_public = pubkey.first_chunk().ok_or(snow::Error::Dh)?;
         let shared = AgreementIdentity::from_bytes(&self.private)
-            .dh(theirs)
+            .dh(peer_public)
             .map_err(|_| snow::Error::Dh)?;
         out.get_mut(..DH_BYTES)
             .ok_or(snow::Error::Dh)?

@@ -16,15 +16,25 @@ const WORDS: usize = 24;
 /// correct and secret.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PhraseError {
+    /// The text does not have 24 words.
     #[error("a recovery phrase has 24 words, this one has {found}")]
-    WordCount { found: usize },
-    /// `position` counts from 1.
+    WordCount {
+        /// How many words it has.
+        found: usize,
+    },
+    /// A word is not in the BIP-39 list.
     #[error("word {position} is not in the list of recovery words")]
-    UnknownWord { position: usize },
+    UnknownWord {
+        /// The word's position, counted from 1.
+        position: usize,
+    },
+    /// The words are known, but their checksum is wrong.
     #[error(
-        "all 24 words are known, but together they are not a phrase: one is another word, or two are swapped"
+        "all 24 words are known, but together they are not a phrase: \
+         one is another word, or two are swapped"
     )]
     Checksum,
+    /// The text is longer than [`PHRASE_TEXT_MAX_BYTES`].
     #[error("this is longer than any recovery phrase")]
     TooLong,
 }
@@ -51,6 +61,9 @@ impl Phrase {
     }
 
     /// Parses words that are separated by white space, ignoring case.
+    ///
+    /// # Errors
+    /// [`PhraseError`] says what is wrong, without quoting a word.
     pub fn parse(text: &str) -> Result<Phrase, PhraseError> {
         if text.len() > PHRASE_TEXT_MAX_BYTES {
             return Err(PhraseError::TooLong);
@@ -84,8 +97,8 @@ impl Phrase {
         let mnemonic = Mnemonic::from_entropy_in(Language::English, self.0.expose())
             .expect("32 bytes are one of the lengths that BIP-39 knows");
         let mut words = [""; WORDS];
-        for (place, word) in words.iter_mut().zip(mnemonic.words()) {
-            *place = word;
+        for (slot, word) in words.iter_mut().zip(mnemonic.words()) {
+            *slot = word;
         }
         words
     }
@@ -95,6 +108,7 @@ impl Phrase {
         self.0.derive(b"allod/root/backup/1")
     }
 
+    /// The key of the vault's recovery slot.
     pub(crate) fn slot_key(&self) -> SecretKey {
         self.0.derive(b"allod/root/vault-slot/1")
     }

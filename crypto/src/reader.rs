@@ -8,12 +8,14 @@ pub(crate) struct Reader<'a, E> {
 }
 
 impl<E: Clone> Reader<'_, E> {
+    /// Reads the next `N` bytes.
     pub(crate) fn array<const N: usize>(&mut self) -> Result<[u8; N], E> {
         let (array, rest) = self.rest.split_first_chunk().ok_or(self.error.clone())?;
         self.rest = rest;
         Ok(*array)
     }
 
+    /// Reads the next `length` bytes.
     pub(crate) fn bytes(&mut self, length: usize) -> Result<Vec<u8>, E> {
         Ok(self
             .rest
@@ -26,6 +28,7 @@ impl<E: Clone> Reader<'_, E> {
         self.array().map(|[byte]| byte)
     }
 
+    /// Fails if any bytes are left.
     pub(crate) fn end(&self) -> Result<(), E> {
         if self.rest.is_empty() {
             Ok(())

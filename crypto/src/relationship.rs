@@ -16,11 +16,14 @@ use crate::{
 /// Our role in the pairing. It never changes, and decides for example who starts a rekey.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Role {
+    /// The side that showed the invitation.
     Inviter,
+    /// The side that scanned it.
     Scanner,
 }
 
 impl Role {
+    /// The peer's role.
     pub fn other(self) -> Role {
         match self {
             Role::Inviter => Role::Scanner,
@@ -60,7 +63,7 @@ pub struct KeySchedule {
     pub profile_key: SecretKey,
     /// Reserved for requests and answers after the end of the relationship.
     pub rights_key: SecretKey,
-    /// Seals the messages that a market keeps for the peer.
+    /// Seals the messages that a market keeps for the peer (docs/PROTOCOL.md §27.4).
     pub forward_key: SecretKey,
     /// The MAC key with which the inviter proves that it derived the same secret.
     pub confirm_inviter: SecretKey,
@@ -122,6 +125,7 @@ impl RelationshipSecret {
         }
     }
 
+    /// The MAC key with which the side of this role proves that it derived this secret.
     pub(crate) fn confirm_key(&self, role: Role) -> SecretKey {
         self.0.derive(match role {
             Role::Inviter => b"allod/rs/confirm-inviter/1",

@@ -41,6 +41,7 @@ impl TryRng for SeededRng {
 
 impl TryCryptoRng for SeededRng {}
 
+/// Returns exactly these bytes, in order.
 pub(crate) struct GivenRng(pub(crate) Vec<u8>);
 
 impl TryRng for GivenRng {

@@ -147,31 +147,37 @@ impl Aad {
         Aad(bytes)
     }
 
+    /// Appends one byte.
     pub fn u8(mut self, value: u8) -> Aad {
         self.0.push(value);
         self
     }
 
+    /// Appends two bytes.
     pub fn u16(mut self, value: u16) -> Aad {
         self.0.extend_from_slice(&value.to_le_bytes());
         self
     }
 
+    /// Appends four bytes.
     pub fn u32(mut self, value: u32) -> Aad {
         self.0.extend_from_slice(&value.to_le_bytes());
         self
     }
 
+    /// Appends eight bytes.
     pub fn u64(mut self, value: u64) -> Aad {
         self.0.extend_from_slice(&value.to_le_bytes());
         self
     }
 
+    /// Appends an id, without a length prefix.
     pub fn id(mut self, id: &[u8; 16]) -> Aad {
         self.0.extend_from_slice(id);
         self
     }
 
+    /// Appends a hash, without a length prefix.
     pub fn hash(mut self, hash: &[u8; 32]) -> Aad {
         self.0.extend_from_slice(hash);
         self
@@ -199,6 +205,7 @@ impl Aad {
         self
     }
 
+    /// The associated data, for [`seal`] or [`open`].
     pub fn finish(self) -> Vec<u8> {
         self.0
     }
@@ -220,12 +227,12 @@ pub fn seal(
     seal_behind(&[], key, domain, aad, plaintext, padding, rng)
 }
 
-/// Like [`seal`], but the result begins with the unsealed `front`, which saves the caller a copy.
+/// Like [`seal`], but the result begins with the unsealed `prefix`, which saves the caller a copy.
 ///
 /// # Panics
 /// As [`seal`].
 pub fn seal_behind(
-    front: &[u8],
+    prefix: &[u8],
     key: &SecretKey,
     domain: Domain,
     aad: &[u8],
@@ -241,13 +248,14 @@ pub fn seal_behind(
 
     // The buffer never grows, since reallocating would leave plaintext behind.
     let mut sealed = Vec::with_capacity(
-        front.len() + HEADER_BYTES + body_bytes + suite.chunks(body_bytes) * TAG_BYTES,
+        prefix.len() + HEADER_BYTES + body_bytes + suite.chunks(body_bytes) * TAG_BYTES,
     );
-    sealed.extend_from_slice(front);
+    sealed.extend_from_slice(prefix);
     sealed.push(VERSION);
     sealed.extend_from_slice(&suite.number().to_le_bytes());
     sealed.extend_from_slice(&nonce);
     sealed.extend_from_slice(&commitment);
+
     match suite {
         Suite::Whole => {
             let start = sealed.len();
@@ -262,11 +270,11 @@ pub fn seal_behind(
             for (index, chunk) in body.chunks(SEAL_CHUNK_BYTES).enumerate() {
                 let start = sealed.len();
                 sealed.extend_from_slice(chunk);
-                let place = ChunkPlace::new(index, index == last);
+                let position = ChunkPlace::new(index, index == last);
                 let tag = encrypt(
                     &cipher,
-                    &place.nonce(),
-                    &place.aad(&aad_hash),
+                    &position.nonce(),
+                    &position.aad(&aad_hash),
                     &mut sealed[start..],
                 );
                 sealed.extend_from_slice(&tag);
@@ -311,16 +319,13 @@ impl SealedKey {
         sealed: &[u8],
     ) -> Result<SealedKey, OpenError> {
         let header = *sealed.first_chunk::<HEADER_BYTES>().ok_or(OpenError)?;
-        let (version_and_suite, rest) = header.split_at(3);
+        let [version, suite_low, suite_high, rest @ ..] = &header;
         let (nonce, commitment) = rest.split_at(NONCE_BYTES);
-        if version_and_suite[0] != VERSION {
+        if *version != VERSION {
             return Err(OpenError);
         }
 
-        let suite = Suite::from_number(u16::from_le_bytes([
-            version_and_suite[1],
-            version_and_suite[2],
-        ]))?;
+        let suite = Suite::from_number(u16::from_le_bytes([*suite_low, *suite_high]))?;
         let aad_hash = sha256(&[aad]);
         let (cipher, expected) = committed_cipher(key, domain, suite, nonce, &aad_hash);
         if !ct_eq(&expected, commitment) {
@@ -408,6 +413,7 @@ impl Suite {
     }
 }
 
+/// Where a chunk stands in its body. Its nonce and AAD bind it there.
 struct ChunkPlace {
     index: u32,
     is_last: bool,
@@ -436,6 +442,8 @@ impl ChunkPlace {
     }
 }
 
+/// Derives a nonce from fresh randomness and the message, so that it stays unique if the generator
+/// fails.
 fn hedged_nonce(
     key: &SecretKey,
     aad_hash: &[u8; 32],
@@ -455,6 +463,7 @@ fn hedged_nonce(
     nonce
 }
 
+/// Derives the cipher of one sealed value, and the commitment to everything that went into its key.
 fn committed_cipher(
     key: &SecretKey,
     domain: Domain,
@@ -477,6 +486,7 @@ fn committed_cipher(
         ],
         okm.as_mut_slice(),
     );
+
     let cipher = ChaCha20Poly1305::new_from_slice(&okm[..32]).expect("the key is 32 bytes");
     let mut commitment = [0; COMMITMENT_BYTES];
     commitment.copy_from_slice(&okm[32..]);
@@ -529,7 +539,7 @@ fn open_chunks(
     let mut body = Zeroizing::new(Vec::with_capacity(ciphertext.len()));
     while let Some((index, chunk)) = chunks.next() {
         let is_last = chunks.peek().is_none();
-        let place = ChunkPlace::new(index, is_last);
+        let position = ChunkPlace::new(index, is_last);
         let (encrypted, tag) = chunk
             .split_at_checked(chunk.len().wrapping_sub(TAG_BYTES))
             .ok_or(OpenError)?;
@@ -541,8 +551,8 @@ fn open_chunks(
         body.extend_from_slice(encrypted);
         decrypt(
             cipher,
-            &place.nonce(),
-            &place.aad(aad_hash),
+            &position.nonce(),
+            &position.aad(aad_hash),
             &mut body[start..],
             tag,
         )?;
@@ -555,6 +565,8 @@ fn open_chunks(
     Ok(body)
 }
 
+/// Appends the plaintext, with its length prefix and padding if it has any. That takes `body_bytes`
+/// in all.
 fn push_body(out: &mut Vec<u8>, plaintext: &[u8], padding: Padding, body_bytes: usize) {
     let end = out.len() + body_bytes;
     if padding != Padding::None {
@@ -573,9 +585,10 @@ fn without_padding(
 ) -> Result<Zeroizing<Vec<u8>>, OpenError> {
     let (length, rest) = body.split_first_chunk::<LENGTH_BYTES>().ok_or(OpenError)?;
     let length = usize::try_from(u32::from_le_bytes(*length)).map_err(|_| OpenError)?;
-    if length > rest.len()
-        || padding == Padding::Padme && body_length(length, padding) != body.len()
-    {
+    if length > rest.len() {
+        return Err(OpenError);
+    }
+    if padding == Padding::Padme && body_length(length, padding) != body.len() {
         return Err(OpenError);
     }
     if rest[length..].iter().any(|byte| *byte != 0) {
@@ -594,8 +607,8 @@ fn padme(length: usize) -> usize {
         return length;
     }
     let exponent = length.ilog2();
-    let kept_bits = exponent.ilog2() + 1;
-    let mask = (1_usize << (exponent - kept_bits.min(exponent))) - 1;
+    let significant_bits = exponent.ilog2() + 1;
+    let mask = (1_usize << (exponent - significant_bits.min(exponent))) - 1;
     (length + mask) & !mask
 }
 

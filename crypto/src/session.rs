@@ -53,14 +53,21 @@ impl SessionInitiator {
     /// # Errors
     /// [`HandshakeError`] if the peer's static key has small order.
     pub fn start(
-        mine: &AgreementIdentity,
-        theirs: &[u8; 32],
+        identity: &AgreementIdentity,
+        peer_static: &[u8; 32],
         psk: &SecretKey,
         prologue: &[u8],
         rng: &mut dyn CryptoRng,
     ) -> Result<(SessionInitiator, Vec<u8>), HandshakeError> {
-        let mut handshake =
-            Handshake::new(PATTERN, Turn::First, mine, Some(theirs), psk, prologue, rng)?;
+        let mut handshake = Handshake::new(
+            PATTERN,
+            Turn::First,
+            identity,
+            Some(peer_static),
+            psk,
+            prologue,
+            rng,
+        )?;
         let first = handshake.write(&[])?;
         Ok((SessionInitiator(handshake), first))
     }
@@ -86,8 +93,8 @@ impl SessionInitiator {
 /// [`HandshakeError`] unless the initiator holds its static key and the psk, and used the same
 /// prologue. It is also returned if `payload` is longer than [`SESSION_PAYLOAD_MAX_BYTES`].
 pub fn answer(
-    mine: &AgreementIdentity,
-    theirs: &[u8; 32],
+    identity: &AgreementIdentity,
+    peer_static: &[u8; 32],
     psk: &SecretKey,
     prologue: &[u8],
     first: &[u8],
@@ -101,8 +108,8 @@ pub fn answer(
     let mut handshake = Handshake::new(
         PATTERN,
         Turn::Second,
-        mine,
-        Some(theirs),
+        identity,
+        Some(peer_static),
         psk,
         prologue,
         rng,
@@ -120,12 +127,12 @@ pub struct SessionKeys {
 }
 
 impl SessionKeys {
-    fn new(split: Split, turn: Turn) -> SessionKeys {
-        let from_first = direction_key(&split.from_first, &split.hash);
-        let from_second = direction_key(&split.from_second, &split.hash);
-        let (send, receive) = match turn {
-            Turn::First => (from_first, from_second),
-            Turn::Second => (from_second, from_first),
+    fn new(split: Split, role: Turn) -> SessionKeys {
+        let from_initiator = direction_key(&split.from_first, &split.hash);
+        let from_responder = direction_key(&split.from_second, &split.hash);
+        let (send, receive) = match role {
+            Turn::First => (from_initiator, from_responder),
+            Turn::Second => (from_responder, from_initiator),
         };
         SessionKeys {
             send,
@@ -209,15 +216,17 @@ impl ReplayWindow {
     pub fn accept(&mut self, counter: u64) -> bool {
         // `u64::MAX` has no successor to mark the window's end. No session sends that many
         // messages.
-        let Some(after) = counter.checked_add(1) else {
+        let Some(next) = counter.checked_add(1) else {
             return false;
         };
 
-        if after > self.end {
-            for skipped in self.end.max(after.saturating_sub(REPLAY_WINDOW_MESSAGES))..counter {
+        if next > self.end {
+            // The window is a ring, so the bits of skipped counters still belong to old ones.
+            let window_start = next.saturating_sub(REPLAY_WINDOW_MESSAGES);
+            for skipped in self.end.max(window_start)..counter {
                 self.forget(skipped);
             }
-            self.end = after;
+            self.end = next;
             self.mark(counter);
             return true;
         }

@@ -35,8 +35,10 @@ use crate::{
     seal::{Domain, OpenError, Padding, open, seal},
 };
 
+/// The number of buckets. Removing data rewraps only the data keys of one of them.
 pub const BUCKETS: usize = 256;
 
+/// How many expanded signing keys an open vault caches.
 const SIGNERS_MAX: usize = 16;
 
 /// How the vault is to be protected.
@@ -51,26 +53,41 @@ pub enum Protection<'a> {
 /// How an existing vault is protected. The recovery phrase opens either kind.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ProtectionKind {
+    /// A passphrase is needed.
     Passphrase,
+    /// The vault key is in the file in the clear.
     None,
 }
 
+/// Why a file cannot be read as a vault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum VaultError {
+    /// Its checksum or its layout is invalid.
     #[error("the vault file is damaged")]
     Damaged,
+    /// A newer program wrote it.
     #[error("the vault file has version {version}, which is newer than this program")]
-    Newer { version: u16 },
+    Newer {
+        /// The version in the file.
+        version: u16,
+    },
 }
 
+/// Why a vault cannot be unlocked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum UnlockError {
+    /// The passphrase or the recovery phrase is wrong.
     #[error("this does not open the vault")]
     Wrong,
+    /// The slot opened, but the content is invalid.
     #[error("the vault opens, but what it holds is damaged")]
     Damaged,
+    /// The memory for Argon2 cannot be allocated.
     #[error("the passphrase takes {kib} KiB of memory to check, and they are not there")]
-    TooLittleMemory { kib: u32 },
+    TooLittleMemory {
+        /// The memory that the vault file demands, in KiB.
+        kib: u32,
+    },
 }
 
 /// A rotation of this bucket is in progress. Starting another would lose the data keys under the
@@ -78,6 +95,7 @@ pub enum UnlockError {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("bucket {bucket} is being rotated already")]
 pub struct RotationUnderWay {
+    /// The bucket's number.
     pub bucket: u8,
 }
 
@@ -145,10 +163,8 @@ impl Vault {
     /// If the 64 MiB for Argon2 can't be allocated.
     pub fn create(protection: Protection<'_>, rng: &mut dyn CryptoRng) -> (Vault, Phrase) {
         let phrase = Phrase::random(rng);
-        (
-            Vault::create_at_cost(protection, &phrase, Cost::DEFAULT, rng),
-            phrase,
-        )
+        let vault = Vault::create_at_cost(protection, &phrase, Cost::DEFAULT, rng);
+        (vault, phrase)
     }
 
     fn create_at_cost(
@@ -169,6 +185,9 @@ impl Vault {
     }
 
     /// Parses a vault file without unlocking it.
+    ///
+    /// # Errors
+    /// [`VaultError`] if the file is damaged or has a newer version.
     pub fn read(bytes: &[u8]) -> Result<LockedVault, VaultError> {
         VaultFile::decode(bytes).map(LockedVault)
     }
@@ -220,10 +239,12 @@ impl Vault {
         self.store_created = true;
     }
 
+    /// Whether [`Vault::set_store_created`] was ever called.
     pub fn store_created(&self) -> bool {
         self.store_created
     }
 
+    /// Whether the vault has a passphrase.
     pub fn protection(&self) -> ProtectionKind {
         match self.passphrase {
             Some(_) => ProtectionKind::Passphrase,
@@ -231,6 +252,7 @@ impl Vault {
         }
     }
 
+    /// The wrapping keys of the bucket with this number.
     pub fn bucket(&self, bucket: u8) -> &Bucket {
         &self.buckets[usize::from(bucket)]
     }
@@ -243,14 +265,12 @@ impl Vault {
     /// Signs with the identity of a seed, as [`SigningIdentity::sign`].
     pub fn sign(&self, seed: &[u8; 32], domain: &'static str, bytes: &[u8]) -> [u8; 64] {
         let mut signers = self.signers.borrow_mut();
-        let known = signers
+        let position = signers
             .iter()
             .position(|signer| ct_eq(signer.to_bytes().as_slice(), seed));
-        let signer = match known {
-            Some(at) => signers.remove(at),
-            None => None,
-        };
-        let signer = signer.unwrap_or_else(|| Box::new(SigningIdentity::from_bytes(seed)));
+        let cached = position.and_then(|index| signers.remove(index));
+        let signer = cached.unwrap_or_else(|| Box::new(SigningIdentity::from_bytes(seed)));
+
         let signature = signer.sign(domain, bytes);
         signers.push_front(signer);
         signers.truncate(SIGNERS_MAX);
@@ -294,8 +314,8 @@ impl Vault {
             Padding::None,
             rng,
         );
-        let aad = file::content_aad(self.protection());
 
+        let aad = file::content_aad(self.protection());
         let content = seal(
             &self.vault_key,
             Domain::VaultContent,
@@ -318,11 +338,15 @@ impl Vault {
 pub struct LockedVault(VaultFile);
 
 impl LockedVault {
+    /// Whether the vault has a passphrase.
     pub fn protection(&self) -> ProtectionKind {
         self.0.protection()
     }
 
     /// Opens the vault with its passphrase. If it has none, every passphrase is wrong.
+    ///
+    /// # Errors
+    /// [`UnlockError`] if the passphrase is wrong, the content is damaged, or Argon2 lacks memory.
     pub fn unlock_passphrase(&self, passphrase: &[u8]) -> Result<Vault, UnlockError> {
         let OpenSlot::Passphrase { cost, salt, sealed } = &self.0.open_slot else {
             return Err(UnlockError::Wrong);

@@ -13,7 +13,9 @@ use zeroize::{Zeroize, Zeroizing};
 
 use crate::{identity::is_contributory, key::SecretKey};
 
+/// The length of a public key.
 pub const PUBLIC_BYTES: usize = x_wing::ENCAPSULATION_KEY_SIZE;
+/// The length of a ciphertext.
 pub const CIPHERTEXT_BYTES: usize = x_wing::CIPHERTEXT_SIZE;
 
 /// The length of the X25519 half, which ends both a public key and a ciphertext.
@@ -28,12 +30,14 @@ pub struct BadXWing;
 pub struct XWingSecret(Zeroizing<[u8; 32]>);
 
 impl XWingSecret {
+    /// Generates a fresh key pair.
     pub fn generate(rng: &mut dyn CryptoRng) -> XWingSecret {
         let mut seed = Zeroizing::new([0; 32]);
         rng.fill_bytes(seed.as_mut_slice());
         XWingSecret(seed)
     }
 
+    /// Restores a key pair from the seed that [`XWingSecret::to_bytes`] returned.
     pub fn from_bytes(seed: &[u8; 32]) -> XWingSecret {
         XWingSecret(Zeroizing::new(*seed))
     }
@@ -43,6 +47,7 @@ impl XWingSecret {
         self.0.clone()
     }
 
+    /// The public key, to which the other side encapsulates.
     pub fn public(&self) -> [u8; PUBLIC_BYTES] {
         self.expanded().encapsulation_key().to_bytes().into()
     }

@@ -28,12 +28,13 @@ use serde_json::Value;
 
 const DESCRIPTION: &str = "\
     HTTP/1.1 over the Unix socket `control.sock` in the node's home. Times are RFC 3339, UTC. \
-    `Content-Type` is ignored, so `curl -d` works. Limits on length count bytes of UTF-8, and purposes and \
-    days may also be spelled as on the command line. While an assistant is connected, requests need the \
-    header `allod-passphrase` with the passphrase in Base64, except to see the status, stop, lock, decline \
-    and revoke. In a company with several shards, the header `allod-shard` has that shard alone answer. \
-    Without it, customers, downloads, rights, proposals, breaches and asking everybody cover all shards, \
-    and an answer names those that it leaves out in its member `missing`.";
+    `Content-Type` is ignored, so `curl -d` works. Limits on length count bytes of UTF-8, and \
+    purposes and days may also be spelled as on the command line. While an assistant is \
+    connected, requests need the header `allod-passphrase` with the passphrase in Base64, except \
+    to see the status, stop, lock, decline and revoke. In a company with several shards, the \
+    header `allod-shard` has that shard alone answer. Without it, customers, downloads, rights, \
+    proposals, breaches and asking everybody cover all shards, and an answer names those that it \
+    leaves out in its member `missing`.";
 
 fn all_routes() -> Routes {
     Routes::from([
@@ -70,32 +71,29 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
     extensions.insert::<Arc<dyn Preferences>>(Arc::new(PagePreferences(page.clone())));
     let hooks = allod_person::with_hooks(allod_daemon::hooks::HOOKS);
     let api = allod_daemon::api(node, hooks, extensions);
+
     let Routes { router, entries } = shards::router::around(all_routes(), &api, Port::Control);
     let router = allod_app::server::input::enforced(router, &entries);
+
     let for_staff = page.clone();
     allod_company::staff::port::keep_open(api.clone(), Box::new(move || for_staff.for_staff()));
     api.kept::<OnceLock<Page>>().get_or_init(|| page);
     for task in background_tasks(&api) {
         tokio::spawn(task);
     }
-
     assistants::sockets::start(api.clone());
-    let node = Arc::clone(api.node());
+
     let router = router
         .fallback(no_route)
         .method_not_allowed_fallback(no_method)
         .with_state(api.clone());
-    let lease = node.lease.clone();
-    (
-        allod_daemon::server::lease::around(
-            allod_daemon::server::gate::around(router, node),
-            lease,
-        ),
-        api,
-    )
+    let router = allod_daemon::server::gate::around(router, Arc::clone(api.node()));
+    let router = allod_daemon::server::lease::around(router, api.node().lease.clone());
+    (router, api)
 }
 
-/// They are boxed, since tokio's scheduler is compiled again for each type of task.
+/// The features' background tasks. They are boxed, since tokio's scheduler is compiled again for
+/// each type of task.
 fn background_tasks(api: &Api) -> Vec<BoxFuture<'static, ()>> {
     vec![
         Box::pin(api.company().keep_agreeing(Arc::clone(api.node()))),
@@ -139,14 +137,9 @@ struct WeakShards(Weak<Shards>);
 impl allod_page::server::Shards for WeakShards {
     fn numbers(&self) -> Option<(u8, Vec<u8>)> {
         let shards = self.0.upgrade()?;
-        Some((
-            shards.own(),
-            shards
-                .members()
-                .iter()
-                .map(|member| member.row.shard)
-                .collect(),
-        ))
+        let members = shards.members();
+        let numbers = members.iter().map(|member| member.row.shard).collect();
+        Some((shards.own(), numbers))
     }
 }
 

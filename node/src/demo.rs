@@ -42,6 +42,7 @@ pub async fn host() -> Result<(), Failure> {
     let signals = Signals::listen().map_err(|error| NodeRefusal::Internal {
         what: error.to_string(),
     })?;
+
     remove_abandoned_folders();
     let folder = tempfile::Builder::new().prefix(FOLDER_PREFIX).tempdir();
     let folder = folder.map_err(|error| Failure::io(&env::temp_dir(), &error))?;
@@ -59,24 +60,20 @@ pub async fn host() -> Result<(), Failure> {
     };
 
     let ending = watch::Sender::new(false);
-    if print_json(&HostJson {
+    let announcement = HostJson {
         folder: folder.path().to_owned(),
         pages,
-    })
-    .is_err()
-    {
+    };
+    if print_json(&announcement).is_err() {
         ending.send_replace(true);
     }
     end_with_stdin(ending.clone());
     end_with_signal(signals, ending.clone());
 
-    let outcomes = join_all(
-        daemons
-            .into_iter()
-            .map(|(_, daemon)| run_until_ending(daemon, &ending)),
-    )
-    .await;
-    outcomes.into_iter().collect()
+    let nodes = daemons
+        .into_iter()
+        .map(|(_, daemon)| run_until_ending(daemon, &ending));
+    join_all(nodes).await.into_iter().collect()
 }
 
 /// Removes what this user's earlier hosts left when they were killed, or lost power. A failure
@@ -86,7 +83,7 @@ fn remove_abandoned_folders() {
         return;
     };
     for entry in entries.flatten() {
-        let is_named_so = entry
+        let has_prefix = entry
             .file_name()
             .to_string_lossy()
             .starts_with(FOLDER_PREFIX);
@@ -95,7 +92,7 @@ fn remove_abandoned_folders() {
         // A host locks its folder before it makes a home. The lock is refused on another user's
         // folder, too.
         let folder = entry.path();
-        if is_named_so
+        if has_prefix
             && is_folder
             && Actor::Ana.home_in(&folder).exists()
             && Home::open(&folder).is_ok()
@@ -169,11 +166,11 @@ fn end_with_signal(mut signals: Signals, ending: watch::Sender<bool>) {
 
 /// Runs a node until the demo ends. If the node ends first, so does the demo.
 async fn run_until_ending(daemon: Daemon, ending: &watch::Sender<bool>) -> Result<(), Failure> {
-    let told = async {
+    let shutdown = async {
         allod_core::system::reached(ending.subscribe()).await;
         Farewell::Asked
     };
-    let outcome = daemon.until(told).await;
+    let outcome = daemon.until(shutdown).await;
     ending.send_replace(true);
     outcome.map(drop)
 }

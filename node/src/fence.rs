@@ -51,9 +51,9 @@ pub struct Fence {
 }
 
 impl Fence {
-    /// It keeps real nodes from calling in. One that had paired would name addresses for the demo
-    /// to dial, and would never hear that the demo has dropped what it was lent. A demo listens on
-    /// TCP alone, so this covers every call.
+    /// The prologue of a demo's Noise handshakes, which keeps real nodes from calling in. One that
+    /// had paired would name addresses for the demo to dial, and would never learn that the demo
+    /// has dropped what it was lent. A demo listens on TCP alone, so this covers every call.
     pub const NOISE_PROLOGUE: &[u8] = b"allod demo";
 
     /// Lets the other nodes accept invitations of the node that listens at these multiaddrs.
@@ -68,10 +68,10 @@ impl Fence {
 
     /// Whether a request to accept an invitation would contact somebody outside the demo.
     fn leads_outside(&self, request: &Request) -> bool {
-        let body = request.extensions().get::<Whole>();
-        let Some(Ok(accept)) =
-            body.map(|Whole(body)| serde_json::from_slice::<AcceptInvitation>(body))
-        else {
+        let Some(Whole(body)) = request.extensions().get::<Whole>() else {
+            return true;
+        };
+        let Ok(accept) = serde_json::from_slice::<AcceptInvitation>(body) else {
             return true;
         };
         // The node itself says what is wrong with a text that is no invitation.
@@ -79,12 +79,13 @@ impl Fence {
             return false;
         };
 
-        let inside = locked(&self.inside);
-        !invitation.named_boxes().is_empty()
-            || invitation
-                .addresses()
-                .iter()
-                .any(|address| !inside.contains(address))
+        let members = locked(&self.inside);
+        let names_market = !invitation.named_boxes().is_empty();
+        let names_stranger = invitation
+            .addresses()
+            .iter()
+            .any(|address| !members.contains(address));
+        names_market || names_stranger
     }
 }
 
@@ -103,6 +104,7 @@ async fn check(
     } else {
         REFUSED.iter().any(|route| route.is(method, path))
     };
+
     if is_refused {
         return Err(NodeRefusal::NotInDemo {}.into());
     }

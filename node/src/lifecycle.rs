@@ -19,7 +19,7 @@ use allod_core::{
     failure::{Failure, NodeRefusal},
 };
 use allod_daemon::{
-    HasNode, doctor,
+    HasNode, Node, doctor,
     handle::StoreState,
     server::{gate::Inside, socket::GatewayUrl},
 };
@@ -34,10 +34,11 @@ use allod_protocol::{
 use allod_store::postgres::PostgresStore;
 use axum::Extension;
 
-/// `status` looks for peer problems only up to this many peers. It is called often, and a vendor
+/// `status` looks for peer problems only up to this many peers. It is called often, and a company
 /// may have 100,000.
 const PEERS_LOOKED_AT_MAX: u64 = 64;
 
+/// The routes about the node itself.
 pub fn routes() -> Routes {
     routes!(
         "node",
@@ -57,42 +58,38 @@ pub fn routes() -> Routes {
 async fn status(api: Api, request: ShowStatus) -> Reply<StatusJson> {
     let node = api.node();
     let is_brief = request.brief;
-    let asked = tokio::select! {
+    let engine_status = tokio::select! {
         biased;
         _ = node.lease.lapsed() => None,
-        asked = ask_engine(&api, is_brief) => Some(asked),
+        engine_status = ask_engine(&api, is_brief) => Some(engine_status),
     };
     let EngineStatus {
         counts,
         store,
         reach,
         last_problem,
-    } = match asked {
-        Some(asked) if node.lease.confirm().is_ok() => asked?,
-        _ => {
-            let store = StoreState {
-                engine: PostgresStore::ENGINE,
-                size_bytes: 0,
-                locked: node.lease.is_standby(),
-            };
-            EngineStatus {
-                counts: None,
-                store,
-                reach: NodeReach::None,
-                last_problem: None,
-            }
-        }
+    } = match engine_status {
+        Some(engine_status) if node.lease.confirm().is_ok() => engine_status?,
+        _ => EngineStatus::without_lease(node),
     };
+    let counts = counts.as_ref();
 
+    // A brief status has no counts, and neither has a shard that waits for its database.
+    let may_lack_counts = is_brief || node.shard.is_some();
+    let vault = if counts.is_some() || (may_lack_counts && !store.locked) {
+        VaultState::Open
+    } else {
+        VaultState::Sealed
+    };
     let awaited = node
         .lease
         .awaits_database_for()
         .map(|silent| node.clock.now().wall.before(silent));
-    let count = |of: fn(&StatusView) -> u64| counts.as_ref().map(of);
+
     Ok(StatusJson {
         name: counts
-            .as_ref()
-            .map_or_else(|| node.settings.name.clone(), |counts| counts.name.clone()),
+            .map_or(&node.settings.name, |counts| &counts.name)
+            .clone(),
         kind: node.settings.kind.into_kind().into(),
         version: env!("CARGO_PKG_VERSION").into(),
         uptime_s: node.clock.now().running.as_secs(),
@@ -101,32 +98,27 @@ async fn status(api: Api, request: ShowStatus) -> Reply<StatusJson> {
         reachable: node.is_reachable(),
         reach: reach.into(),
         outside: node.seen_from_outside(reach),
-        peers: counts.as_ref().map(|c| PeerCounts {
-            paired: c.peers_paired,
-            online: c.peers_online,
+        peers: counts.map(|counts| PeerCounts {
+            paired: counts.peers_paired,
+            online: counts.peers_online,
         }),
-        records: count(|c| c.records),
-        fields: count(|c| c.fields),
-        grants: counts.as_ref().map(|c| GrantCounts {
-            given: c.grants_given,
-            held: c.grants_held,
+        records: counts.map(|counts| counts.records),
+        fields: counts.map(|counts| counts.fields),
+        grants: counts.map(|counts| GrantCounts {
+            given: counts.grants_given,
+            held: counts.grants_held,
         }),
-        due: count(|c| c.due),
+        due: counts.map(|counts| counts.due),
         older_than: counts
-            .as_ref()
             .map(|counts| counts.older_than.clone())
             .unwrap_or_default(),
-        vault: if counts.is_some() || (is_brief || node.shard.is_some()) && !store.locked {
-            VaultState::Open.into()
-        } else {
-            VaultState::Sealed.into()
-        },
+        vault: vault.into(),
         store: StoreJson {
             engine: store.engine.into(),
             bytes: store.size_bytes,
         },
         rss_bytes: process::resident_bytes(),
-        index_bytes: allod_app::index::peek(&api, allod_core::index::Index::bytes),
+        index_bytes: allod_app::index::peek(&api, allod_search::Index::bytes),
         process: std::process::id(),
         role: Word::parse(node.lease.role()),
         shard: node.shard.as_ref().map_or(0, |shard| shard.number()),
@@ -145,49 +137,75 @@ struct EngineStatus {
     last_problem: Option<ProblemJson>,
 }
 
+impl EngineStatus {
+    /// The status of a shard's node that does not hold the lease, and so can't ask the engine.
+    fn without_lease(node: &Node) -> Self {
+        let store = StoreState {
+            engine: PostgresStore::ENGINE,
+            size_bytes: 0,
+            locked: node.lease.is_standby(),
+        };
+        Self {
+            counts: None,
+            store,
+            reach: NodeReach::None,
+            last_problem: None,
+        }
+    }
+}
+
+/// Asks the engine for its part of the status. A brief status leaves out the counts.
 async fn ask_engine(api: &Api, is_brief: bool) -> Result<EngineStatus, Failure> {
     let node = api.node();
-    let counted = if is_brief {
+    let counts = if is_brief {
         None
     } else {
-        Some(api.run(command::Status {}).await)
-    };
-    let counts = match counted {
-        Some(Ok((counts, _))) => Some(counts),
-        Some(Err(failure)) if failure.code != Code::Locked => return Err(failure),
-        _ => None,
+        match api.run(command::Status {}).await {
+            Ok((counts, _)) => Some(counts),
+            Err(failure) if failure.code == Code::Locked => None,
+            Err(failure) => return Err(failure),
+        }
     };
     let store = node.engine.store().await.ok_or(NodeRefusal::Stopping {})?;
-    let few = counts
+
+    let has_few_peers = counts
         .as_ref()
         .is_some_and(|counts| (1..=PEERS_LOOKED_AT_MAX).contains(&counts.peers_paired));
-    let short = Space::under(&node.home).filter(|space| space.is_short() && node.shard.is_none());
-
-    let last_problem = if let Some(space) = short {
-        let id = if space.is_full() {
-            "status-disk-full"
-        } else {
-            "status-disk-short"
-        };
-        Some(problem_json(id, node.clock.now().wall))
-    } else if few {
-        last_problem(api).await?
-    } else {
-        None
+    let last_problem = match disk_problem(node) {
+        Some(problem) => Some(problem),
+        None if has_few_peers => last_problem(api).await?,
+        None => None,
     };
 
+    let (reach, _silent_markets) = node.reach().await;
     Ok(EngineStatus {
         counts,
         store,
-        reach: node.reach().await.0,
+        reach,
         last_problem,
     })
 }
 
+/// Reports a disk that is full or nearly so. A shard's rows are not on this disk.
+fn disk_problem(node: &Node) -> Option<ProblemJson> {
+    let space = Space::under(&node.home)?;
+    if !space.is_short() || node.shard.is_some() {
+        return None;
+    }
+
+    let id = if space.is_full() {
+        "status-disk-full"
+    } else {
+        "status-disk-short"
+    };
+    Some(problem_json(id, node.clock.now().wall))
+}
+
+/// The most recent problem among the peers that are offline.
 async fn last_problem(api: &Api) -> Result<Option<ProblemJson>, Failure> {
     let peers = api.output(command::Peers {}).await?;
-    let away = peers.into_iter().filter(|peer| !peer.online);
-    let problems = away.filter_map(|peer| Some((peer.last_problem?, peer.peer)));
+    let offline = peers.into_iter().filter(|peer| !peer.online);
+    let problems = offline.filter_map(|peer| Some((peer.last_problem?, peer.peer)));
     let last = problems.max_by_key(|((_, at), _)| *at);
     Ok(last.map(|((id, at), peer)| ProblemJson {
         peer: Some(peer),
@@ -211,9 +229,10 @@ async fn stop(api: Api, _: Stop) -> Reply<StoppedJson> {
     Ok(StoppedJson { stopped: true })
 }
 
+/// Locks the node, and drops what the features cache of the person's data.
 pub async fn lock(api: Api, _: Lock) -> Reply<VaultJson> {
     let node = api.node().clone();
-    let locked = node.to_its_end(|node| async move {
+    let locking = node.to_its_end(|node| async move {
         node.lock().await?;
         api.kept::<LastViews>().clear();
         allod_person::mailboxes::wake(&api);
@@ -223,12 +242,13 @@ pub async fn lock(api: Api, _: Lock) -> Reply<VaultJson> {
         page_of(&api).forget().await;
         Ok(())
     });
-    locked.await?;
+    locking.await?;
     Ok(VaultJson {
         vault: VaultState::Sealed.into(),
     })
 }
 
+/// The key to the vault that a request offers: a passphrase, the 24 words, or nothing.
 fn key(passphrase: Option<Secret>, phrase: Option<Secret>) -> Result<Key, Failure> {
     match (passphrase, phrase) {
         (Some(passphrase), None) => Ok(Key::Passphrase(passphrase.wiped())),
@@ -251,6 +271,8 @@ async fn unlock(api: Api, inside: Option<Extension<Inside>>, request: Unlock) ->
     api.node()
         .to_its_end(|node| async move { node.unlock(key).await })
         .await?;
+
+    // These features rest while the node is locked.
     allod_person::collect::watcher::wake(&api);
     allod_person::letters::move_plan::wake(&api);
     allod_person::mailboxes::wake(&api);
@@ -260,6 +282,7 @@ async fn unlock(api: Api, inside: Option<Extension<Inside>>, request: Unlock) ->
     tokio::spawn(allod_company::customers::roster::prepare(api.clone()));
     tokio::spawn(allod_daemon::assistants::summary::sweep(api.clone()));
     tokio::spawn(allod_app::books::prepare(api));
+
     Ok(VaultJson {
         vault: VaultState::Open.into(),
     })
@@ -269,14 +292,15 @@ async fn passphrase(api: Api, request: ChangePassphrase) -> Reply<ProtectionJson
     let old = key(request.old, request.phrase)?;
     let new = request.next.map(Secret::wiped);
     let protection = if new.is_some() { "passphrase" } else { "none" }.to_owned();
+
     let page = page_of(&api);
     api.node()
         .to_its_end(|node| async move {
             node.change_passphrase(old, new.clone()).await?;
             if page.uses_keyring() {
                 // An assistant can write that choice into `page.toml` itself.
-                let kept = if node.gate.is_closed() { None } else { new };
-                page.set_keyring(kept).await;
+                let stored = if node.gate.is_closed() { None } else { new };
+                page.set_keyring(stored).await;
             }
             Ok(())
         })
@@ -285,25 +309,21 @@ async fn passphrase(api: Api, request: ChangePassphrase) -> Reply<ProtectionJson
 }
 
 async fn open(api: Api, _: OpenPage) -> Reply<OpenedJson> {
-    Ok(OpenedJson {
-        url: page_of(&api).link().await?,
-    })
+    let url = page_of(&api).link().await?;
+    Ok(OpenedJson { url })
 }
 
 async fn examine(api: Api, _: RunDoctor) -> Reply<DoctorJson> {
     let mut checks = doctor::examine(api.node()).await;
-    checks.extend(
-        allod_core::computer::blocking(|| Ok(allod_home::doctor::examine_defences())).await?,
-    );
+    let defences = allod_core::computer::blocking(|| Ok(allod_home::doctor::examine_defences()));
+    checks.extend(defences.await?);
+
     if api.node().lease.confirm().is_ok() {
         checks.extend(allod_company::mirror::routes::examine(&api).await);
         if api.is_company() {
             // The checks above have already named a lock or an unreadable store.
-            checks.extend(
-                allod_company::checks::examine(&api)
-                    .await
-                    .unwrap_or_default(),
-            );
+            let company_checks = allod_company::checks::examine(&api).await;
+            checks.extend(company_checks.unwrap_or_default());
         } else {
             checks.extend(allod_daemon::daily_backups::routes::examine(&api).await);
         }
@@ -318,13 +338,15 @@ async fn examine(api: Api, _: RunDoctor) -> Reply<DoctorJson> {
 /// A shard whose shared rows are damaged serves nobody. The other checks ask the engine directly,
 /// and miss that.
 async fn damaged_company(api: &Api) -> Option<Check> {
-    const PATIENCE: Duration = Duration::from_secs(1);
+    const TIMEOUT: Duration = Duration::from_secs(1);
+    // Only a shard has shared rows.
     api.shards()?;
+
     let asking = api.run(command::SomePeers {
         after: None,
         limit: 1,
     });
-    let failure = tokio::time::timeout(PATIENCE, asking).await.ok()?.err()?;
+    let failure = tokio::time::timeout(TIMEOUT, asking).await.ok()?.err()?;
     (failure.id == "node-database-damaged").then_some(Check::failed("shard", failure))
 }
 

@@ -9,65 +9,58 @@ use allod_app::{
     server::{Api, Reply, Routes},
     shards::Others,
 };
-use allod_core::{doctor::Check, failure::Failure, index::Index};
+use allod_core::{doctor::Check, failure::Failure};
 use allod_daemon::HasNode;
 use allod_person::bills::attachments;
 use allod_protocol::step::command;
+use allod_search::Index;
 
-/// How long a mail's file that found no room is reported.
+/// How long it is reported that a mail's file did not fit.
 const REFUSED_FILE_SHOWN_FOR: Duration = Duration::from_secs(7 * 86_400);
 
+/// The route that lists the limits that were reached.
 pub fn routes() -> Routes {
     routes!("node", [limits_reached])
 }
 
+/// The limits that this node or shard has reached.
 async fn reached(api: &Api) -> Result<Vec<LimitJson>, Failure> {
-    let one = |limit: &str, name: String| LimitJson {
-        limit: limit.to_owned(),
-        name,
+    let mut limits = Vec::new();
+    let mut add = |limit: &str, name: String| {
+        limits.push(LimitJson {
+            limit: limit.to_owned(),
+            name,
+        });
     };
-    let of_peers = api.output(command::LimitsReached {}).await?;
-    let mut all = Vec::from_iter(
-        of_peers
-            .into_iter()
-            .map(|it| one(it.limit.as_str(), it.peer.unwrap_or_default())),
-    );
 
-    all.extend(
-        api.node()
-            .limited_markets()
-            .await
-            .into_iter()
-            .map(|market| one("market", market.to_string())),
-    );
+    for reached in api.output(command::LimitsReached {}).await? {
+        add(reached.limit.as_str(), reached.peer.unwrap_or_default());
+    }
+    for market in api.node().limited_markets().await {
+        add("market", market.to_string());
+    }
+
     let now = api.now();
     let is_mail_refused =
         attachments::last_refused(api).is_some_and(|at| now.since(at) < REFUSED_FILE_SHOWN_FOR);
     if is_mail_refused {
-        all.push(one("mail", String::new()));
+        add("mail", String::new());
     }
-
-    let is_over_budget = index::peek(api, Index::is_over_budget) == Some(true);
-    if is_over_budget {
-        all.push(one("search", String::new()));
+    if index::peek(api, Index::is_over_budget) == Some(true) {
+        add("search", String::new());
     }
-    Ok(all)
+    Ok(limits)
 }
 
+/// Lists the limits that any shard has reached, each once.
 async fn limits_reached(api: Api, others: Others, _: ListLimits) -> Reply<Items<LimitJson>> {
     let mut all = Items::<LimitJson>::all(reached(&api).await?);
-    for theirs in others
-        .repeat::<Items<LimitJson>>()
-        .await
-        .into_iter()
-        .flat_map(|(_, listed)| listed.items)
-    {
-        if all
-            .items
-            .iter()
-            .all(|ours| (&ours.limit, &ours.name) != (&theirs.limit, &theirs.name))
-        {
-            all.items.push(theirs);
+    for (_shard, listed) in others.repeat::<Items<LimitJson>>().await {
+        for item in listed.items {
+            let is_same = |known: &LimitJson| known.limit == item.limit && known.name == item.name;
+            if !all.items.iter().any(is_same) {
+                all.items.push(item);
+            }
         }
     }
     Ok(all)
@@ -75,11 +68,9 @@ async fn limits_reached(api: Api, others: Others, _: ListLimits) -> Reply<Items<
 
 /// One failed check for each limit that was reached.
 pub async fn examine(api: &Api) -> Vec<Check> {
-    let check = |one: LimitJson| Check::bad("limits", one.message()).text("name", one.name);
-    reached(api)
-        .await
-        .unwrap_or_default()
+    let limits = reached(api).await.unwrap_or_default();
+    limits
         .into_iter()
-        .map(check)
+        .map(|limit| Check::bad("limits", limit.message()).text("name", limit.name))
         .collect()
 }

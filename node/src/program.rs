@@ -85,7 +85,8 @@ enum CliCommand {
 /// Runs the program with the process's arguments.
 #[must_use]
 pub fn main() -> ExitCode {
-    if let [verb, job] = &std::env::args_os().skip(1).collect::<Vec<_>>()[..]
+    let raw_arguments: Vec<OsString> = std::env::args_os().skip(1).collect();
+    if let [verb, job] = raw_arguments.as_slice()
         && verb == sandbox::VERB
     {
         sandbox::serve(&JOBS, &job.to_string_lossy());
@@ -103,33 +104,35 @@ pub fn main() -> ExitCode {
     } else {
         Form::Text
     };
-    screen::set_up(
-        form,
-        usage::names_lang(&typed).unwrap_or_else(Lang::of_system),
-    );
+    let language = usage::names_lang(&typed).unwrap_or_else(Lang::of_system);
+    screen::set_up(form, language);
 
     // A panic is printed once, in the requested form, by the code that catches it.
     std::panic::set_hook(Box::new(|_| ()));
     let outcome = std::panic::catch_unwind(|| start(typed))
-        .unwrap_or_else(|fault| Err(CliError::internal(words(&fault))));
+        .unwrap_or_else(|payload| Err(CliError::internal(words(&payload))));
     match outcome {
         Ok(()) => ExitCode::SUCCESS,
-        Err(ending) => {
-            print_ending(&ending);
-            ExitCode::from(ending.exit())
+        Err(error) => {
+            print_ending(&error);
+            ExitCode::from(error.exit())
         }
     }
 }
 
-fn words(fault: &Box<dyn std::any::Any + Send>) -> String {
-    let text = fault.downcast_ref::<String>().cloned();
-    text.or_else(|| fault.downcast_ref::<&str>().map(|text| (*text).to_owned()))
-        .unwrap_or_default()
+fn words(payload: &Box<dyn std::any::Any + Send>) -> String {
+    if let Some(text) = payload.downcast_ref::<String>() {
+        return text.clone();
+    }
+    match payload.downcast_ref::<&str>() {
+        Some(text) => (*text).to_owned(),
+        None => String::new(),
+    }
 }
 
 /// Prints an error on stderr, as two lines or as one JSON object.
-fn print_ending(ending: &CliError) {
-    match ending {
+fn print_ending(error: &CliError) {
+    match error {
         CliError::Failed(failure) if is_json() => note(&plain_json(&failure.json().to_string())),
         CliError::Failed(failure) => note(&with_try(failure.two_lines(lang()))),
         CliError::Interrupted | CliError::Terminated(_) => {
@@ -147,6 +150,7 @@ fn parse(
     Ok((Arguments::from_arg_matches(&matches)?, matches))
 }
 
+/// Parses the arguments, and runs the command that they name.
 fn start(typed: Vec<OsString>) -> Done {
     let lang = lang();
     if usage::asks_for_all_commands(&typed) {
@@ -179,102 +183,120 @@ fn start(typed: Vec<OsString>) -> Done {
         CliCommand::Man(args) => return help::man(args),
     };
 
-    if matches!(
-        verb,
-        Feature::node(
-            node::CliCommand::Init(_) | node::CliCommand::Start(_) | node::CliCommand::Unlock(_)
-        ) | Feature::backup(backup::CliCommand::Restore(_) | backup::CliCommand::Passphrase(_))
-            | Feature::store(_)
-    ) {
-        // The passphrase, the recovery phrase or a company's secret passes through this process.
+    if handles_secrets(&verb) {
         process::keep_out_others().map_err(CliError::internal)?;
     }
 
     match verb {
-        // The daemon watches for signals itself.
-        Feature::node(node::CliCommand::Run(args)) => {
-            let threads = threads()?;
-            let is_of_shard =
-                Settings::load(&session.home).is_ok_and(|own| own.store.postgres.is_some());
-            let has_parent = args.first_visit && is_json();
-            let farewell = threads.block_on(crate::run::run(run_options(&session, args)));
-            let farewell = farewell.map_err(|failure| match failure.id {
-                // The usual advice is a new home from a backup, which would stand outside the
-                // company.
-                "damaged" | "node-store-damaged" if is_of_shard => NodeRefusal::DatabaseDamaged {
-                    column: "sealed".to_owned(),
-                }
-                .into(),
-                _ => failure,
-            });
-
-            // The runtime waits for its threads, and one of them may be waiting for a reader.
-            sandbox::stop_all();
-            if is_of_shard {
-                // Another may be waiting for a database that hangs.
-                threads.shutdown_timeout(Duration::from_secs(1));
-            }
-
-            match farewell {
-                Ok(Farewell::Interrupted) => Err(CliError::Interrupted),
-                Ok(Farewell::Asked | Farewell::Terminated) => Ok(()),
-                Err(failure) if has_parent => Err(report_to_parent(&failure)),
-                Err(failure) => Err(failure.into()),
-            }
-        }
-        // So does a market. Its fetches of sellers' files are not waited for.
+        Feature::node(node::CliCommand::Run(args)) => run_daemon(&session, args),
+        // A market watches for signals itself. Its fetches of sellers' files are not waited for.
         Feature::markets(markets::CliCommand::Market(args)) if args.is_serve() => {
-            let threads = threads()?;
-            let outcome = threads.block_on(markets::market(&session, args));
-            threads.shutdown_background();
+            let runtime = threads()?;
+            let outcome = runtime.block_on(markets::market(&session, args));
+            runtime.shutdown_background();
             outcome
         }
         Feature::node(node::CliCommand::Demo(args)) => run_demo(&session, args),
-        verb => {
-            let runtime = runtime::Builder::new_current_thread()
-                .enable_all()
-                .build()
-                .map_err(CliError::internal)?;
-            let name = matches.subcommand_name().unwrap_or_default();
-            let outcome = runtime.block_on(async {
-                let work = async {
-                    assistants::before(&session, name).await?;
-                    let is_by_name = shards::before(&session, &matches).await?;
-                    let outcome = verb.run(&session).await;
-                    shards::after(&session, &outcome, is_by_name);
-                    if outcome.is_ok() && allod_cli::notes(name).reminds {
-                        asks::say_waiting(&session).await;
-                    }
-                    outcome
-                };
-                tokio::select! {
-                    outcome = work => outcome,
-                    told = told_to_end() => {
-                        give_up(&session).await;
-                        Err(told)
-                    }
-                }
-            });
-
-            // A thread that waits for a line from the terminal is not waited for.
-            runtime.shutdown_background();
-            allod_platform::terminal::restore_terminal();
-            outcome
-        }
+        verb => run_client_command(&session, verb, &matches),
     }
+}
+
+/// Whether the passphrase, the recovery phrase or a company's secret passes through this process.
+fn handles_secrets(verb: &Feature) -> bool {
+    match verb {
+        Feature::node(command) => matches!(
+            command,
+            node::CliCommand::Init(_) | node::CliCommand::Start(_) | node::CliCommand::Unlock(_)
+        ),
+        Feature::backup(command) => matches!(
+            command,
+            backup::CliCommand::Restore(_) | backup::CliCommand::Passphrase(_)
+        ),
+        Feature::store(_) => true,
+        _ => false,
+    }
+}
+
+/// Runs a node in this process until it stops. It watches for signals itself.
+fn run_daemon(session: &Session, args: RunArgs) -> Done {
+    let runtime = threads()?;
+    let is_shard =
+        Settings::load(&session.home).is_ok_and(|settings| settings.store.postgres.is_some());
+    let has_parent = args.first_visit && is_json();
+
+    let outcome = runtime.block_on(crate::run::run(run_options(session, args)));
+    let outcome = outcome.map_err(|failure| match failure.id {
+        // The usual advice is a new home from a backup, which would stand outside the company.
+        "damaged" | "node-store-damaged" if is_shard => {
+            let column = "sealed".to_owned();
+            NodeRefusal::DatabaseDamaged { column }.into()
+        }
+        _ => failure,
+    });
+
+    // The runtime waits for its threads, and one of them may be waiting for a reader.
+    sandbox::stop_all();
+    if is_shard {
+        // Another may be waiting for a database that hangs.
+        runtime.shutdown_timeout(Duration::from_secs(1));
+    }
+
+    match outcome {
+        Ok(Farewell::Interrupted) => Err(CliError::Interrupted),
+        Ok(Farewell::Asked | Farewell::Terminated) => Ok(()),
+        Err(failure) if has_parent => Err(report_to_parent(&failure)),
+        Err(failure) => Err(failure.into()),
+    }
+}
+
+/// Runs an ordinary command on one thread, until it is done or a signal ends it.
+fn run_client_command(session: &Session, verb: Feature, matches: &ArgMatches) -> Done {
+    let runtime = runtime::Builder::new_current_thread()
+        .enable_all()
+        .build()
+        .map_err(CliError::internal)?;
+    let outcome = runtime.block_on(async {
+        tokio::select! {
+            outcome = run_with_hooks(session, verb, matches) => outcome,
+            error = told_to_end() => {
+                give_up(session).await;
+                Err(error)
+            }
+        }
+    });
+
+    // A thread that waits for a line from the terminal is not waited for.
+    runtime.shutdown_background();
+    allod_platform::terminal::restore_terminal();
+    outcome
+}
+
+/// Runs a command, with the steps for assistants, shards and waiting asks around it.
+async fn run_with_hooks(session: &Session, verb: Feature, matches: &ArgMatches) -> Done {
+    let name = matches.subcommand_name().unwrap_or_default();
+    assistants::before(session, name).await?;
+    let is_by_name = shards::before(session, matches).await?;
+
+    let outcome = verb.run(session).await;
+
+    shards::after(session, &outcome, is_by_name);
+    if outcome.is_ok() && allod_cli::notes(name).reminds {
+        asks::say_waiting(session).await;
+    }
+    outcome
 }
 
 /// Runs `demo`, which never calls the node of the session's home.
 fn run_demo(session: &Session, args: DemoArgs) -> Done {
-    let threads = threads()?;
+    let runtime = threads()?;
     let outcome = match args.action {
         Some(DemoAction::Customer { invitation }) => {
-            threads.block_on(demo::customer::run(session, invitation))
+            runtime.block_on(demo::customer::run(session, invitation))
         }
-        Some(DemoAction::Host) => threads
+        Some(DemoAction::Host) => runtime
             .block_on(crate::demo::host())
             .map_err(|failure| report_to_parent(&failure)),
-        None => threads.block_on(async {
+        None => runtime.block_on(async {
             let afterwards = if args.keep {
                 demo::Afterwards::Keep
             } else {
@@ -282,7 +304,7 @@ fn run_demo(session: &Session, args: DemoArgs) -> Done {
             };
             tokio::select! {
                 biased;
-                told = told_to_end() => Err(told),
+                error = told_to_end() => Err(error),
                 outcome = demo::run(afterwards) => outcome,
             }
         }),
@@ -290,7 +312,7 @@ fn run_demo(session: &Session, args: DemoArgs) -> Done {
 
     // A step that was interrupted, or a file that is being read, is not waited for.
     sandbox::stop_all();
-    threads.shutdown_background();
+    runtime.shutdown_background();
     outcome
 }
 
@@ -317,8 +339,8 @@ async fn told_to_end() -> CliError {
 /// network's work.
 fn threads() -> Done<runtime::Runtime> {
     const THREADS_MIN: usize = 2;
-    let threads =
-        std::thread::available_parallelism().map_or(THREADS_MIN, |all| all.get().max(THREADS_MIN));
+    let threads = std::thread::available_parallelism()
+        .map_or(THREADS_MIN, |cores| cores.get().max(THREADS_MIN));
     runtime::Builder::new_multi_thread()
         .worker_threads(threads)
         .enable_all()
@@ -335,6 +357,7 @@ fn home(typed: Option<PathBuf>) -> Done<PathBuf> {
     allod_platform::home::usual().ok_or_else(|| CliError::usage("cli-no-home-directory"))
 }
 
+/// Turns the arguments of `run` into the options of a node.
 fn run_options(session: &Session, args: RunArgs) -> RunOptions {
     // From here on a panic goes to the log, with its location.
     drop(std::panic::take_hook());
@@ -369,13 +392,17 @@ fn run_options(session: &Session, args: RunArgs) -> RunOptions {
         make_opener: Box::new(allod_daemon::engine::make_opener),
     };
 
-    RunOptions {
+    let mut options = RunOptions {
         parts,
-        warn: (!is_json()).then(|| Box::new(warn_of_older_copy) as _),
+        warn: None,
         json: is_json(),
         lang: lang(),
         first_visit: args.first_visit,
+    };
+    if !is_json() {
+        options.warn = Some(Box::new(warn_of_older_copy));
     }
+    options
 }
 
 /// Prints the warning about an older copy for the person, since the log is in English and names

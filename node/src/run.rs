@@ -21,6 +21,7 @@ use std::{
     time::Duration,
 };
 
+use allod_app::server::Api;
 use allod_company::gateway::{
     self,
     listener::{Listener, Reloads},
@@ -65,6 +66,7 @@ use allod_protocol::{
     model::refusal::Refusal,
     step::{command, store::StoreFault},
 };
+use axum::Router;
 use futures::future::{Either, OptionFuture};
 use serde_json::json;
 use tokio::{
@@ -142,40 +144,33 @@ impl Daemon {
     /// Starts a node, and returns when it can answer callers. After a failure nothing is left
     /// running.
     pub async fn start(parts: Parts) -> Result<Self, Failure> {
-        let Parts {
-            home: dir,
-            listen,
-            announce,
-            gateway,
-            passphrase,
-            locked,
-            page,
-            ..
-        } = parts;
-        if init::is_half_made(&dir) {
-            return Err(NodeRefusal::HomeHalfMade { home: shown(&dir) }.into());
+        if init::is_half_made(&parts.home) {
+            return Err(NodeRefusal::HomeHalfMade {
+                home: shown(&parts.home),
+            }
+            .into());
         }
         clock::confirm()?;
+
+        // The caller's options override the settings.
+        let dir = parts.home;
         let settings = Settings::load(&dir)?;
-        let announce = if announce.is_empty() {
+        let announce = if parts.announce.is_empty() {
             settings.announce.clone()
         } else {
-            announced(&announce)?
+            announced(&parts.announce)?
         };
         if parts.standby && settings.store.postgres.is_none() {
             return Err(NodeRefusal::StandbyWithoutShard {}.into());
         }
         let make_opener = (parts.make_opener)(&settings);
+
         let home = take(&dir).await?;
-        let gateway = settings.gateway.clone().overridden_by(gateway);
-        if gateway.address.is_some() && settings.kind != KindWord::Vendor {
-            return Err(Refusal::OnlyCompanies {}.into());
-        }
-        let gateway = Listener::bind(&gateway, &dir).await?;
+        let gateway = bind_gateway(&dir, &settings, parts.gateway).await?;
         let Storage {
             store,
             store_is_new,
-            place,
+            place: store_file,
             shard,
             vault_file,
             vault,
@@ -184,39 +179,40 @@ impl Daemon {
             reserve,
         } = match &settings.store.postgres {
             Some(postgres) => Storage::in_database(&dir, &settings, postgres).await?,
-            None => Storage::in_home(&dir, &settings, passphrase, locked).await?,
+            None => Storage::in_home(&dir, &settings, parts.passphrase, parts.locked).await?,
         };
-        let lease = shard
-            .clone()
-            .map(|shard| Lease::of(COMPUTER, shard))
-            .unwrap_or_default();
+        let lease = match &shard {
+            Some(shard) => Lease::of(COMPUTER, shard.clone()),
+            None => Lease::default(),
+        };
 
-        let listen = allod_network::ports::servable(if listen.is_empty() {
+        // Start the network.
+        let listen = if parts.listen.is_empty() {
             settings.listens()
         } else {
-            listen
-        });
-        let (events_in, events) = mpsc::channel(NETWORK_EVENTS_MAX);
-        let mut wanted = network_config(&settings, listen);
+            parts.listen
+        };
+        let mut config = network_config(&settings, allod_network::ports::servable(listen));
         if parts.fence.is_some() {
-            wanted.noise_prologue = Fence::NOISE_PROLOGUE;
+            config.noise_prologue = Fence::NOISE_PROLOGUE;
         }
         let background = Background::start().map_err(|error| NodeRefusal::Internal {
             what: format!("no threads can be started: {error}"),
         })?;
+        let (event_sender, events) = mpsc::channel(NETWORK_EVENTS_MAX);
         let (network, listen) =
-            start_network(background.handle(), &dir, &settings, &wanted, &events_in)?;
+            start_network(background.handle(), &dir, &settings, &config, &event_sender)?;
         reserve.refill();
+
+        // Start the engine's thread, and the engine too if the vault is open.
         let clock = Clock::start();
         let outside = allod_daemon::outside_state::Outside::load(&dir);
         let listening = Listening::announcing(Announced {
             typed: announce,
             forwarded: outside.file().forwarded,
         });
-        let event_buffer = Arc::new(EventBuffer::new(format!(
-            "{:x}",
-            clock.now().wall.as_millis()
-        )));
+        let run_id = format!("{:x}", clock.now().wall.as_millis());
+        let event_buffer = Arc::new(EventBuffer::new(run_id));
         let markets = Clients::new(COMPUTER, lease.clone());
         let couriers = Couriers::new(background.handle().clone(), markets.clone());
         let driver = Driver {
@@ -232,13 +228,16 @@ impl Daemon {
             room,
             reserve,
         };
-        let (engine, mut end, _) = driver.start(Handle::current());
-        let opened = match vault {
+        let (engine, mut engine_exit, _) = driver.start(Handle::current());
+        let unlocked = match vault {
             Some(vault) => engine.unlock(make_opener(vault)).await,
             None => Ok(()),
         };
+
         let socket_path = dir.join(SOCKET);
-        let page = page.unwrap_or_else(|| Page::of(&dir, FirstVisit::default(), &Computer));
+        let page = parts
+            .page
+            .unwrap_or_else(|| Page::of(&dir, FirstVisit::default(), &Computer));
         let node = Arc::new(Node {
             home: dir,
             store_is_new: store_is_new.into(),
@@ -259,26 +258,21 @@ impl Daemon {
             stages: Stages::default(),
             turn: Mutex::new(()),
         });
+
+        // Take over the shard and bind the socket. After a failure, all that was started is
+        // stopped.
         let takeover = shard.map(|shard| Takeover {
             node: Arc::clone(&node),
             shard,
             listen: listen.clone(),
         });
-        let taken = match &takeover {
+        let taken_over = match &takeover {
             Some(takeover) => takeover.at_start(parts.standby, parts.waits).await,
             None => Ok(()),
         };
-        let socket = match opened {
-            Ok(()) => taken.and_then(|()| Socket::bind(&socket_path)),
-            Err(_) => Err(
-                match (&mut end)
-                    .await
-                    .unwrap_or(ThreadExit::Engine("it did not start".to_owned()))
-                {
-                    ThreadExit::Store(fault) => start_failure(fault),
-                    ended => end_failure(ended),
-                },
-            ),
+        let socket = match unlocked {
+            Ok(()) => taken_over.and_then(|()| Socket::bind(&socket_path)),
+            Err(_) => Err(engine_start_failure(&mut engine_exit).await),
         };
         let socket = match socket {
             Ok(socket) => socket,
@@ -289,22 +283,14 @@ impl Daemon {
                 return Err(failure);
             }
         };
-        let (mut router, state) = crate::control::router(Arc::clone(&node), page.clone());
+
+        // Serve the API to the gateway, the page and the control socket.
+        let (mut router, api) = crate::control::router(Arc::clone(&node), page.clone());
         if let Some(fence) = parts.fence {
             router = fence.around(router);
         }
-        let reloads = state.kept();
-        let gateway = gateway.map(|listener| {
-            let url = state
-                .kept::<GatewayUrl>()
-                .0
-                .get_or_init(|| listener.url().to_owned())
-                .clone();
-            (
-                url,
-                tokio::spawn(gateway::server::serve(listener, state, router.clone())),
-            )
-        });
+        let reloads = api.kept();
+        let gateway = gateway.map(|listener| spawn_gateway(listener, api, router.clone()));
         page.set_company(node.settings.kind == KindWord::Vendor);
         page.attach(
             socket::inside(router.clone(), node.stopping()),
@@ -313,7 +299,7 @@ impl Daemon {
         );
         let home_watch = HomeWatch {
             home,
-            store: place,
+            store: store_file,
             vault_file: Arc::clone(&node.vault_file),
             socket: socket_path,
             socket_gone: socket.gone(),
@@ -321,18 +307,16 @@ impl Daemon {
         let serving = socket::serve(socket, own_user(), router, Pace::default(), node.stopping());
         let serving = tokio::spawn(serving);
         page.resume().await;
+
+        // A shard waits for its addresses during the takeover instead.
         if takeover.is_none() {
-            node.listening
-                .until(
-                    |addresses| addresses.len() >= listen.len(),
-                    LISTENING_WITHIN,
-                )
-                .await;
+            let has_all = |addresses: &[String]| addresses.len() >= listen.len();
+            node.listening.until(has_all, LISTENING_WITHIN).await;
         }
         Ok(Self {
             node,
             page,
-            end,
+            end: engine_exit,
             network,
             serving,
             gateway,
@@ -355,75 +339,120 @@ impl Daemon {
         &self.home_watch.socket
     }
 
-    /// Runs until `stop` is called, `told` resolves, the store or engine fails, or the shard is
+    /// Runs until `stop` is called, `shutdown` resolves, the store or engine fails, or the shard is
     /// lost. Then it shuts down in order.
     pub async fn until(
         mut self,
-        told: impl Future<Output = Farewell>,
+        shutdown: impl Future<Output = Farewell>,
     ) -> Result<Farewell, Failure> {
         let shard_lost = OptionFuture::from(self.takeover.as_ref().map(Takeover::until_lost));
-        let ended = tokio::select! {
-            farewell = told => Ok(farewell),
+        let outcome = tokio::select! {
+            cause = shutdown => Ok(cause),
             () = reached(self.node.stages.asked.subscribe()) => Ok(Farewell::Asked),
-            ended = &mut self.end => Err(end_failure(ended.unwrap_or_else(|_| thread_gone()))),
+            exit = &mut self.end => Err(end_failure(exit.unwrap_or_else(|_| thread_gone()))),
             failure = self.home_watch.lost() => Err(failure),
             Some(failure) = shard_lost => Err(failure),
         };
 
         // The failure is logged at once, in case the shutdown fails too.
-        let logged =
-            |failure: &Failure| tracing::error!(id = failure.id, "the node cannot go on and stops");
-        let ended = ended.inspect_err(logged);
+        let mut outcome = outcome.inspect_err(log_fatal);
         service::report_stopping();
-        if ended.is_err() {
+        if outcome.is_err() {
             // Let the page's pending requests get their answers.
             let _ = timeout(GOODBYE, self.page.answered()).await;
         }
-
         self.page.close().await;
+
         let has_stopped = stop_engine(&self.node, self.takeover.as_ref()).await;
-        let ended = match ended {
-            Ok(farewell) => {
-                let exit = if has_stopped {
-                    self.end.await
-                } else {
-                    Ok(ThreadExit::Shard(Ended::Stopped))
-                };
-                match exit.unwrap_or_else(|_| thread_gone()) {
-                    ThreadExit::Stopped => Ok(farewell),
-                    // All that was acknowledged is durable, so this stop is as good as any.
-                    ThreadExit::Shard(Ended::Stopped) => {
-                        tracing::warn!("the node stops without an answer from its database");
-                        Ok(farewell)
-                    }
-                    ended => Err(end_failure(ended)).inspect_err(logged),
-                }
+        if outcome.is_ok() {
+            let exit = if has_stopped {
+                self.end.await.unwrap_or_else(|_| thread_gone())
+            } else {
+                ThreadExit::Shard(Ended::Stopped)
+            };
+            if let Err(failure) = require_clean_exit(exit) {
+                log_fatal(&failure);
+                outcome = Err(failure);
             }
-            failed => failed,
-        };
+        }
 
         // The ports are free before the release, since a standby on this machine may want them.
         let released = async {
             shut_down(&self.network).await;
             self.node.lease.release().await;
         };
-        tokio::join!(
-            released,
-            OptionFuture::from(has_stopped.then(|| self.node.couriers.ended()))
-        );
-        self.node
-            .stages
+        let couriers_ended = async {
+            if has_stopped {
+                self.node.couriers.ended().await;
+            }
+        };
+        tokio::join!(released, couriers_ended);
+
+        let stages = &self.node.stages;
+        stages
             .engine_stopped
-            .send_replace(Some(ended.clone().map(|_| ())));
-        self.node.stages.closing.send_replace(true);
+            .send_replace(Some(outcome.clone().map(|_| ())));
+        stages.closing.send_replace(true);
         let _ = self.serving.await;
         if let Some((_, serving)) = self.gateway {
             let _ = serving.await;
         }
 
         drop(self.background);
-        ended
+        outcome
     }
+}
+
+/// Opens the gateway's port, if the settings or the overrides name one. Only a company may have it.
+async fn bind_gateway(
+    dir: &Path,
+    settings: &Settings,
+    overrides: GatewaySettings,
+) -> Result<Option<Listener>, Failure> {
+    let gateway = settings.gateway.clone().overridden_by(overrides);
+    if gateway.address.is_some() && settings.kind != KindWord::Vendor {
+        return Err(Refusal::OnlyCompanies {}.into());
+    }
+    Ok(Listener::bind(&gateway, dir).await?)
+}
+
+/// Starts the gateway's server. Returns its URL and its task.
+fn spawn_gateway(listener: Listener, api: Api, router: Router) -> (String, JoinHandle<()>) {
+    let gateway_url = api.kept::<GatewayUrl>();
+    let url = gateway_url
+        .0
+        .get_or_init(|| listener.url().to_owned())
+        .clone();
+    (
+        url,
+        tokio::spawn(gateway::server::serve(listener, api, router)),
+    )
+}
+
+/// Waits for the thread of an engine that could not be opened, and returns why it ended.
+async fn engine_start_failure(exit: &mut oneshot::Receiver<ThreadExit>) -> Failure {
+    match exit.await {
+        Ok(ThreadExit::Store(fault)) => start_failure(fault),
+        Ok(exit) => end_failure(exit),
+        Err(_) => end_failure(ThreadExit::Engine("it did not start".to_owned())),
+    }
+}
+
+/// Fails unless the engine's thread ended as it should after an order to stop.
+fn require_clean_exit(exit: ThreadExit) -> Result<(), Failure> {
+    match exit {
+        ThreadExit::Stopped => Ok(()),
+        // All that was acknowledged is durable, so this stop is as good as any.
+        ThreadExit::Shard(Ended::Stopped) => {
+            tracing::warn!("the node stops without an answer from its database");
+            Ok(())
+        }
+        exit => Err(end_failure(exit)),
+    }
+}
+
+fn log_fatal(failure: &Failure) {
+    tracing::error!(id = failure.id, "the node cannot go on and stops");
 }
 
 /// Runs a node until it is told to stop.
@@ -441,27 +470,23 @@ pub async fn run(options: RunOptions) -> Result<Farewell, Failure> {
     let warn = warn.unwrap_or_else(|| Box::new(|_| {}));
 
     if !json {
-        // Stderr may be closed.
-        let say = move || {
-            drop(writeln!(
-                io::stderr(),
-                "{}",
-                Messages::of(lang).text("run-awaits-writer")
-            ))
-        };
-        parts.waits = Some(Box::new(say));
+        parts.waits = Some(Box::new(move || {
+            let text = Messages::of(lang).text("run-awaits-writer");
+            // Stderr may be closed.
+            let _ = writeln!(io::stderr(), "{text}");
+        }));
     }
 
-    if may_visit
-        && (!parts.home.join(allod_home::config::FILE).exists() || init::is_half_made(&parts.home))
-    {
+    let lacks_home =
+        |home: &Path| !home.join(allod_home::config::FILE).exists() || init::is_half_made(home);
+    if may_visit && lacks_home(&parts.home) {
         first_visit(&mut parts).await?;
     }
 
     // Until the node is ready, a signal kills it at once. That is safe, since nothing has been
     // acknowledged.
     let daemon = Daemon::start(parts).await?;
-    let farewell = farewell(&daemon).map_err(|error| NodeRefusal::Internal {
+    let shutdown = farewell(&daemon).map_err(|error| NodeRefusal::Internal {
         what: format!("no signals can be listened to: {error}"),
     })?;
 
@@ -469,27 +494,37 @@ pub async fn run(options: RunOptions) -> Result<Farewell, Failure> {
     process::give_back_memory();
     // A closed stdout is no reason to stop.
     let _ = say_ready(&daemon, json, lang, &mut io::stdout().lock());
-    let in_window = io::stdout().is_terminal() && !json;
-    let telling = in_window.then(|| {
-        tokio::spawn(notice::tell(
-            Arc::clone(&daemon.node.event_buffer),
+
+    let mut notifiers = Vec::new();
+    let in_terminal = io::stdout().is_terminal() && !json;
+    if in_terminal {
+        let events = Arc::clone(&daemon.node.event_buffer);
+        notifiers.push(tokio::spawn(notice::tell(
+            events,
             Messages::of(lang),
             locked,
-        ))
-    });
+        )));
+    }
 
     // Notify on the desktop if `open` or the service started the node, which they do locked. A node
     // that a program runs with `--json` stays silent.
-    let on_desktop = (locked || !json && !in_window) && allod_platform::desktop::has_services();
-    let speaking =
-        on_desktop.then(|| tokio::spawn(daemon.page.clone().speak_up(!may_visit && !in_window)));
-    let warning = tokio::spawn(warn_of_an_older_copy(Arc::clone(daemon.node()), warn));
+    let is_unattended = locked || (!json && !in_terminal);
+    if is_unattended && allod_platform::desktop::has_services() {
+        let nobody_sees_page = !may_visit && !in_terminal;
+        notifiers.push(tokio::spawn(daemon.page.clone().speak_up(nobody_sees_page)));
+    }
+    notifiers.push(tokio::spawn(warn_of_an_older_copy(
+        Arc::clone(daemon.node()),
+        warn,
+    )));
+
     service::report_ready();
     tracing::info!("ready");
-    let ended = daemon.until(farewell).await;
-    telling.iter().chain(&speaking).for_each(JoinHandle::abort);
-    warning.abort();
-    ended
+    let outcome = daemon.until(shutdown).await;
+    for task in notifiers {
+        task.abort();
+    }
+    outcome
 }
 
 /// Listens for the signal that stops the node. A person's node has nothing to reload, so every
@@ -526,19 +561,18 @@ async fn warn_of_an_older_copy(node: Arc<Node>, warn: Warn) {
 /// Lets the user create a home on the page, and continues with the passphrase chosen there.
 async fn first_visit(parts: &mut Parts) -> Result<(), Failure> {
     init::confirm_free(&parts.home)?;
-    let (visit, made) = FirstVisit::begin();
+    let (visit, home_created) = FirstVisit::begin();
     let page = Page::of(&parts.home, visit, &Computer);
     let url = page.link().await?;
     let links = FirstVisit::hand_out_links(page.clone());
 
     // The parent process opens this link in the browser.
     let _ = writeln!(io::stdout(), "{}", json!({ "page": url }));
-    let passphrase = timeout(FIRST_VISIT_MAX, made)
-        .await
-        .ok()
-        .and_then(Result::ok)
-        .ok_or(NodeRefusal::Stopping {})?;
+    let Ok(Ok(passphrase)) = timeout(FIRST_VISIT_MAX, home_created).await else {
+        return Err(NodeRefusal::Stopping {}.into());
+    };
     links.abort();
+
     let prompt = passphrase.map(|passphrase| -> Prompt { Box::new(move || Ok(passphrase)) });
     parts.passphrase = PassphraseSources { file: None, prompt };
     parts.locked = false;
@@ -546,44 +580,50 @@ async fn first_visit(parts: &mut Parts) -> Result<(), Failure> {
     Ok(())
 }
 
+/// Prints that the node is ready, and where it listens.
 fn say_ready(daemon: &Daemon, json: bool, lang: Lang, out: &mut dyn Write) -> io::Result<()> {
-    let listen = daemon.node.listening();
-    let announce = daemon.node.announced();
     if json {
-        let mut line = json!({ "ready": true, "listen": listen, "socket": shown(daemon.socket()) });
-        if !announce.is_empty() {
-            line["announce"] = announce.into();
-        }
-        if let Some((url, _)) = &daemon.gateway {
-            line["gateway"] = url.as_str().into();
-        }
-        line["role"] = daemon.node.lease.role().into();
-        writeln!(out, "{line}")?;
+        writeln!(out, "{}", ready_json(daemon))?;
     } else {
-        let messages = Messages::of(lang);
-        writeln!(out, "{}", messages.text("run-ready"))?;
-        if daemon.node.lease.is_standby() {
-            writeln!(out, "{}", messages.text("run-stands-by"))?;
-        }
-
-        for address in listen {
-            writeln!(out, "  {address}")?;
-        }
-
-        if !announce.is_empty() {
-            writeln!(
-                out,
-                "{}\n  {}",
-                messages.text("run-announced"),
-                announce.join("\n  ")
-            )?;
-        }
-
-        if let Some((url, _)) = &daemon.gateway {
-            writeln!(out, "{}", messages.text(msg!("gateway-runs", url)))?;
-        }
+        print_ready_text(daemon, Messages::of(lang), out)?;
     }
     out.flush()
+}
+
+fn ready_json(daemon: &Daemon) -> serde_json::Value {
+    let listen = daemon.node.listening();
+    let mut line = json!({ "ready": true, "listen": listen, "socket": shown(daemon.socket()) });
+
+    let announce = daemon.node.announced();
+    if !announce.is_empty() {
+        line["announce"] = announce.into();
+    }
+    if let Some((url, _)) = &daemon.gateway {
+        line["gateway"] = url.as_str().into();
+    }
+    line["role"] = daemon.node.lease.role().into();
+    line
+}
+
+fn print_ready_text(daemon: &Daemon, messages: &Messages, out: &mut dyn Write) -> io::Result<()> {
+    writeln!(out, "{}", messages.text("run-ready"))?;
+    if daemon.node.lease.is_standby() {
+        writeln!(out, "{}", messages.text("run-stands-by"))?;
+    }
+    for address in daemon.node.listening() {
+        writeln!(out, "  {address}")?;
+    }
+
+    let announce = daemon.node.announced();
+    if !announce.is_empty() {
+        writeln!(out, "{}", messages.text("run-announced"))?;
+        writeln!(out, "  {}", announce.join("\n  "))?;
+    }
+
+    if let Some((url, _)) = &daemon.gateway {
+        writeln!(out, "{}", messages.text(msg!("gateway-runs", url)))?;
+    }
+    Ok(())
 }
 
 /// Locks the home. If a node that is shutting down still holds it, this waits.
@@ -596,22 +636,22 @@ async fn take(dir: &Path) -> Result<Home, Failure> {
         };
 
         // A node whose socket still accepts connections is not shutting down.
-        let leaving = matches!(error, HomeError::InUse { .. })
+        let is_holder_stopping = matches!(error, HomeError::InUse { .. })
             && !local_socket::is_listening(&dir.join(SOCKET))
             && began.elapsed() < PREDECESSOR;
-        if !leaving {
+        if !is_holder_stopping {
             return Err(error.into());
         }
         sleep(Duration::from_millis(50)).await;
     }
 }
 
-/// Returns whether the engine's thread has ended.
+/// Stops the engine, and returns whether its thread has ended.
 async fn stop_engine(node: &Node, takeover: Option<&Takeover>) -> bool {
-    match takeover {
-        Some(takeover) => return takeover.stop_engine().await,
-        None => node.engine.stop().await,
+    if let Some(takeover) = takeover {
+        return takeover.stop_engine().await;
     }
+    node.engine.stop().await;
     true
 }
 
@@ -619,13 +659,14 @@ fn thread_gone() -> ThreadExit {
     ThreadExit::Engine("its thread is gone".to_owned())
 }
 
-fn end_failure(ended: ThreadExit) -> Failure {
-    match ended {
+/// The failure that a node reports when its engine's thread has ended by itself.
+fn end_failure(exit: ThreadExit) -> Failure {
+    match exit {
         ThreadExit::Stopped => NodeRefusal::Stopping {}.into(),
         ThreadExit::Store(StoreFault::Full) => NodeRefusal::StoppedFull {}.into(),
         ThreadExit::Store(fault) => fault.into(),
         ThreadExit::Vault(failure) => failure,
-        ThreadExit::Shard(ended) => ended.into(),
+        ThreadExit::Shard(exit) => exit.into(),
         ThreadExit::Engine(detail) => NodeRefusal::EngineFault { detail }.into(),
         ThreadExit::Network => NodeRefusal::NetworkFailed {
             why: "it ended".to_owned(),

@@ -71,10 +71,10 @@ use crate::{
     engine::blame::Blame,
     exchanges::rekey,
     link::{
-        dialler::Dialler,
+        dialler::{DialProblem, Dialler},
         hints::Hints,
         invariants,
-        keeper::{Keeper, REST},
+        keeper::{Keeper, PostOutcome, REST},
         session::Sessions,
         shares::{self, Shares},
     },
@@ -111,9 +111,11 @@ use crate::{
 /// The result of a step. The driver performs the effects once the writes are durable.
 #[derive(Debug, Default)]
 pub struct Step {
+    /// The rows to commit, all or none.
     pub writes: Batch,
+    /// What to send, dial and reply after the commit, in order.
     pub effects: Vec<Effect>,
-    /// What the writes change of our own records. A change may be listed more than once.
+    /// The changes that the writes make to our own records. A change may be listed more than once.
     pub changed: Vec<RecordChange>,
 }
 
@@ -132,10 +134,13 @@ impl Step {
 /// The user's settings for this node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Settings {
+    /// The name that this node shows to its peers.
     pub name: String,
+    /// Whether the node is a person's, a company's or an assistant's.
     pub kind: NodeKind,
-    /// Whether it carries gossip for others.
+    /// Whether the node relays gossip for others.
     pub carrier: bool,
+    /// The kind of device that the node runs on.
     pub platform: Platform,
 }
 
@@ -170,7 +175,7 @@ struct Live {
     waits: Waits,
     first_word: FirstWord,
     cache: ReadCache,
-    /// This step's news for waiting commands.
+    /// What this step has to pass on to the commands that wait.
     heard: Vec<Heard>,
     uses: Uses,
     audit: Audit,
@@ -181,13 +186,14 @@ struct Live {
     listening: Vec<String>,
     /// When to tell peers about a change of our listening addresses.
     settles_at: Option<Duration>,
+    /// All open links.
     links: BTreeSet<Link>,
-    /// The links of peers and of pairings. Only these count when a company makes room, so strangers
-    /// displace nobody.
+    /// The links of peers and of pairings. Only these count when a full company dismisses
+    /// customers, so strangers displace nobody.
     protected: BTreeSet<Link>,
-    /// The links that we opened, and the peers that we greeted over each.
+    /// The links that we opened, and the peers to which we sent a hello over each.
     dialled: BTreeMap<Link, BTreeSet<RelationshipId>>,
-    /// The links that came through a box of ours, and whom each serves.
+    /// The links that came through a mailbox of ours, and whom each serves.
     boxed: BTreeMap<Link, Serves>,
     review: Option<Review>,
     /// The outbound requests that decline a pairing, and their links.
@@ -195,7 +201,7 @@ struct Live {
     next_outbound_id: u64,
     /// Whether the network has reported our listening addresses.
     is_network_up: bool,
-    /// There may be jobs in the store.
+    /// Whether the store may hold background jobs.
     jobs: bool,
     /// The job that ran most recently.
     last_job: Option<Key>,
@@ -212,12 +218,13 @@ struct Live {
     is_disk_full: bool,
     /// The next stored deadline.
     ends_at: Option<Timestamp>,
+    /// When a session next has to renew its head.
     next_renewal: Option<Duration>,
     /// When to check for due key changes, and to send delayed use reports.
     next_rekey: Duration,
     /// When the round of resealing comes to its next bucket. `None` while no bucket waits for it.
     next_bucket: Option<Duration>,
-    /// Until then no session is dismissed, since those in line were busy.
+    /// No session is dismissed before this time, because the candidates were busy.
     dismisses_from: Duration,
     /// What each peer has made us send in sessions through markets.
     frame_shares: Shares,
@@ -237,7 +244,12 @@ enum Rotation {
 }
 
 impl Engine {
-    /// Opens the engine on a store, and resumes unfinished work.
+    /// Opens the engine on a store, and resumes unfinished work. The driver commits the returned
+    /// step like any other.
+    ///
+    /// # Errors
+    /// `StoreFault` if the store fails, is damaged, or has a layout that this program does not
+    /// read.
     pub fn open(
         view: &dyn View,
         vault: Vault,
@@ -290,6 +302,7 @@ impl Engine {
             reached: BTreeMap::new(),
             census: None,
         };
+
         let mut engine = Self { vault, live };
         let mut tx = Tx::new(view, &engine.vault, rng, now);
         engine
@@ -317,14 +330,9 @@ impl Engine {
             return Ok(step);
         }
 
-        let blame = Blame::of(&event, &self.live.sessions);
+        let source = Blame::of(&event, &self.live.sessions);
         let mut tx = Tx::new(view, &self.vault, &mut *rng, now);
-        let outcome = self
-            .live
-            .on(event, &mut tx)
-            .and_then(|()| self.live.follow_up(&mut tx));
-        let outcome =
-            outcome.and_then(|()| Ok(self.live.audit.keep(&mut tx, self.live.is_disk_full)?));
+        let outcome = self.live.run_step(event, &mut tx);
         self.live.heard.clear();
 
         match outcome {
@@ -338,18 +346,19 @@ impl Engine {
             }
             Err(StepError::Fault(fault)) => Err(fault),
             Err(StepError::Refused(refusal)) => Ok(Step {
-                effects: blame.refused(refusal),
+                effects: source.refused(refusal),
                 ..Step::default()
             }),
             Err(StepError::Misbehaved(_)) => {
-                if let Some(peer) = blame
-                    .link()
-                    .and_then(|link| self.live.sessions.at_link(link))
+                if let Some(link) = source.link()
+                    && let Some(peer) = self.live.sessions.at_link(link)
                 {
-                    self.live.dialler.failed(peer, "peer-misbehaved", now, rng);
+                    self.live
+                        .dialler
+                        .failed(peer, DialProblem::Misbehaved, now, rng);
                 }
                 Ok(Step {
-                    effects: blame.misbehaved(),
+                    effects: source.misbehaved(),
                     ..Step::default()
                 })
             }
@@ -358,6 +367,9 @@ impl Engine {
 
     /// Builds the bytes of a message that is about to be sent. `None` if there is no longer
     /// anything to send.
+    ///
+    /// # Errors
+    /// `StoreFault` if the store fails or is damaged.
     pub fn message_bytes(
         &mut self,
         message: Message,
@@ -444,14 +456,14 @@ impl Engine {
             return Ok(None);
         };
 
-        let old_key_is_there = self.vault.bucket(bucket).previous().is_some();
+        let has_old_key = self.vault.bucket(bucket).previous().is_some();
         match stage {
-            ResealStage::Waiting if !old_key_is_there => {
+            ResealStage::Waiting if !has_old_key => {
                 if self.vault.begin_rotation(bucket, rng).is_err() {
                     return Ok(None);
                 }
             }
-            ResealStage::Finished if old_key_is_there => self.vault.finish_rotation(bucket, rng),
+            ResealStage::Finished if has_old_key => self.vault.finish_rotation(bucket, rng),
             _ => return Ok(None),
         }
 
@@ -464,7 +476,8 @@ impl Engine {
 }
 
 impl Live {
-    /// Resumes the work of an earlier run. A vendor's waiting peers are read later, by the dialler.
+    /// Resumes the work of an earlier run. A company's waiting peers are read later, by the
+    /// dialler.
     fn take_up(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         crate::operations::layout::check(tx)?;
         reassign::adopt_rule(tx, self.settings.kind)?;
@@ -479,17 +492,7 @@ impl Live {
         }
 
         if self.settings.kind == NodeKind::Person {
-            // A person dials every peer that has an address, except those of settled relationships.
-            for relationship in Relationship::all(tx)? {
-                if erase_unconfirmed(tx, &relationship, tx.now)? {
-                    continue;
-                }
-                self.denials.take_up(tx, relationship.id)?;
-                usage::totals::take_up(tx, &relationship)?;
-                if relationship.can_be_dialled() && wants_contact(tx, &relationship)? {
-                    self.dialler.want(relationship.id, tx.now.running);
-                }
-            }
+            self.resume_relationships(tx)?;
         }
 
         self.recalling.take_up(tx)?;
@@ -497,6 +500,33 @@ impl Live {
         Ok(self.pairings.take_up(tx)?)
     }
 
+    /// Erases the pairings of a person that were never confirmed, and plans a dial to every other
+    /// peer that has an address, unless its relationship is settled.
+    fn resume_relationships(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
+        for relationship in Relationship::all(tx)? {
+            if erase_unconfirmed(tx, &relationship, tx.now)? {
+                continue;
+            }
+
+            self.denials.take_up(tx, relationship.id)?;
+            usage::totals::take_up(tx, &relationship)?;
+            if relationship.can_be_dialled() && wants_contact(tx, &relationship)? {
+                self.dialler.want(relationship.id, tx.now.running);
+            }
+        }
+        Ok(())
+    }
+
+    /// Handles an event and all that follows from it.
+    fn run_step(&mut self, event: Event, tx: &mut Tx<'_>) -> StepResult<()> {
+        self.on(event, tx)?;
+        self.follow_up(tx)?;
+        self.audit.keep(tx, self.is_disk_full)?;
+        Ok(())
+    }
+
+    /// Passes an event to its handler. The outbound id tells whether a dial or a request belongs to
+    /// a probe, a search or a recall, so those arms come before the general ones.
     fn on(&mut self, event: Event, tx: &mut Tx<'_>) -> StepResult<()> {
         match event {
             Event::Command { ticket, command } => self.counted_command(tx, ticket, command),
@@ -511,6 +541,7 @@ impl Live {
                 self.recalling.keeper.plan_all(tx.now.running);
                 Ok(())
             }
+
             Event::LinkUp {
                 link,
                 outbound_id: Some(outbound_id),
@@ -523,6 +554,7 @@ impl Live {
             Event::Answered { outbound_id, bytes } if self.probes.has(outbound_id) => {
                 self.probe_ended(tx, outbound_id, Some(&bytes))
             }
+
             Event::LinkUp {
                 link,
                 outbound_id: Some(outbound_id),
@@ -537,6 +569,7 @@ impl Live {
             Event::Answered { outbound_id, bytes } if self.searches.contains_key(&outbound_id) => {
                 self.search_ended(tx, outbound_id, Some(&bytes))
             }
+
             Event::LinkUp {
                 link,
                 outbound_id: Some(outbound_id),
@@ -550,8 +583,9 @@ impl Live {
                 self.recall_answered(tx, outbound_id, &bytes)
             }
             Event::Stored { outbound_id } if self.recalling.has(outbound_id) => {
-                self.recall_posted(tx, outbound_id, true)
+                self.recall_posted(tx, outbound_id, PostOutcome::Stored)
             }
+
             Event::LinkUp { link, outbound_id } => self.link_up(tx, link, outbound_id),
             Event::Called { link, origin } => {
                 self.pairings.called(link, origin);
@@ -561,9 +595,9 @@ impl Live {
                 self.boxed.insert(link, serves);
                 self.link_up(tx, link, None)
             }
-            Event::Stored { outbound_id } => self.posted(tx, outbound_id, true),
+            Event::Stored { outbound_id } => self.posted(tx, outbound_id, PostOutcome::Stored),
             Event::Failed { outbound_id } if self.keeper.has(outbound_id) => {
-                self.posted(tx, outbound_id, false)
+                self.posted(tx, outbound_id, PostOutcome::Failed)
             }
             Event::Collected { peer, post } => self.collected(tx, peer, &post),
             Event::CollectedAtCounter { post } => self.collect_recall(tx, None, &post),
@@ -594,6 +628,7 @@ impl Live {
             Event::Answered { outbound_id, bytes } => self.answered(tx, outbound_id, &bytes),
             Event::Failed { outbound_id } => self.failed(tx, outbound_id),
             Event::Hint { bytes, .. } => self.hinted(tx, &bytes),
+
             Event::Room { is_short } => self.room(tx, is_short),
             Event::Full { is_full } => {
                 self.is_disk_full = is_full;
@@ -612,6 +647,8 @@ impl Live {
         OutboundId(self.next_outbound_id)
     }
 
+    /// Stores the uses that were counted in memory, and reports them to their lenders: at once in a
+    /// session, or else in a kept message.
     fn write_uses(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         for id in self.uses.write(tx)? {
             if self.sessions.takes_report(id)
@@ -626,11 +663,12 @@ impl Live {
         Ok(())
     }
 
-    /// Subscribes to all mailboxes or to none, since any other set would identify this node. A
+    /// Subscribes to all hint topics or to none, since any other set would identify this node. A
     /// person dials every peer anyway and needs none.
     fn subscribe(&mut self, tx: &mut Tx<'_>) {
         let needs_hints = self.settings.carrier || self.settings.kind == NodeKind::Vendor;
-        if !std::mem::replace(&mut self.is_network_up, true) && needs_hints {
+        let was_network_up = std::mem::replace(&mut self.is_network_up, true);
+        if !was_network_up && needs_hints {
             tx.effect(Effect::Subscribe {
                 topics: (0..MAILBOXES).collect(),
             });
@@ -664,41 +702,56 @@ impl Live {
         self.start_recalls(tx)?;
         self.follow_ended(tx)?;
         self.close_invitation_boxes(tx)?;
+
         for id in tx.take_touched() {
-            if let Some(session) = self.sessions.of(id) {
-                self.sessions.want(session);
-                if session.link.is_through_market() {
-                    self.keeper.plan(id, tx.now.running + REST);
-                }
-                self.wait_for_vendor(tx, id)?;
-                continue;
-            }
+            self.notify_peer(tx, id)?;
+        }
+        self.wait_for_posts(tx);
+        self.send_sync_requests(tx)?;
 
-            let Some(mut relationship) = Relationship::find(tx, id)? else {
-                continue;
-            };
+        listing::follow(tx)?;
+        shared::follow(tx)?;
+        Ok(self.count(tx)?)
+    }
 
-            boxes::tend(tx, &mut relationship)?;
-            self.plan_post(tx, &relationship);
-            if relationship.can_be_dialled() {
-                self.dialler.hurry(id, tx.now.running);
-                self.wait_for(tx, &relationship)?;
+    /// Gets a step's changes to a peer: over its session if it is connected, and otherwise by a
+    /// kept message, a dial and a hint.
+    fn notify_peer(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
+        if let Some(session) = self.sessions.of(id) {
+            self.sessions.want(session);
+            if session.link.is_through_market() {
+                self.keeper.plan(id, tx.now.running + REST);
             }
-
-            if relationship.state == PeerState::Paired
-                && let Some((topic, bytes)) = self.hints.send(tx, &relationship)?
-            {
-                tx.effect(Effect::Publish { topic, bytes });
-            }
+            return self.wait_for_vendor(tx, id);
         }
 
-        self.wait_for_posts(tx);
+        let Some(mut relationship) = Relationship::find(tx, id)? else {
+            return Ok(());
+        };
+
+        boxes::tend(tx, &mut relationship)?;
+        self.plan_post(tx, &relationship);
+        if relationship.can_be_dialled() {
+            self.dialler.hurry(id, tx.now.running);
+            self.wait_for(tx, &relationship)?;
+        }
+
+        if relationship.state == PeerState::Paired
+            && let Some((topic, bytes)) = self.hints.send(tx, &relationship)?
+        {
+            tx.effect(Effect::Publish { topic, bytes });
+        }
+        Ok(())
+    }
+
+    /// Sends a sync request in each session that needs one.
+    fn send_sync_requests(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         for (session, peer, link) in self.sessions.take_wanted() {
-            let lends_for_a_time = self
+            let renews_lease = self
                 .sessions
                 .get_mut(session)
                 .is_some_and(|session| session.renew_every.is_some());
-            if lends_for_a_time && let Some(relationship) = Relationship::find(tx, peer)? {
+            if renews_lease && let Some(relationship) = Relationship::find(tx, peer)? {
                 // The head that we send now extends the peer's lease, even if a crash keeps us from
                 // learning that it arrived.
                 crate::peer::log::heard(tx, &relationship)?;
@@ -716,9 +769,6 @@ impl Live {
                 message,
             });
         }
-
-        listing::follow(tx)?;
-        shared::follow(tx)?;
-        Ok(self.count(tx)?)
+        Ok(())
     }
 }

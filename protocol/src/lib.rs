@@ -1,8 +1,10 @@
 //! The Allod protocol (`docs/PROTOCOL.md`), and the state machine that runs it without any I/O.
 //!
-//! The caller supplies the time, the random source and the store. [`engine::Engine::handle`] takes
-//! one [`step::event::Event`] and returns writes and effects. The caller commits the writes, and
-//! then performs the effects.
+//! The caller, which is called the driver, supplies the time, the random source and the store.
+//! [`engine::Engine::handle`] takes one [`step::event::Event`] and returns an [`engine::Step`] of
+//! writes and effects. The driver commits the writes, and then performs each
+//! [`step::effect::Effect`]. The user's requests are the types of [`step::command`], and the engine
+//! reads the store through a [`step::store::View`].
 //!
 //! Each layer uses only those listed after it:
 //!
@@ -18,6 +20,77 @@
 //! - [`step`] has commands, events, effects, the transaction and the store's interface.
 //! - [`wire`] defines the formats of messages and entries.
 //! - [`model`] has ids, paths, values, times, purposes, limits and refusals.
+//!
+//! # Example
+//!
+//! An engine on a store in memory sets a field and reads it back:
+//!
+//! ```
+//! # use std::{collections::BTreeMap, time::Duration};
+//! # use allod_crypto::{Protection, Vault};
+//! # use allod_protocol::{
+//! #     engine::{Engine, Settings},
+//! #     model::{path::{FieldPath, Path}, time::{Now, Timestamp}, value::{Type, Value}},
+//! #     step::{
+//! #         command::{Command, FieldView, Get, Input, NodeKind, Set, SetItem, Ticket, downcast},
+//! #         effect::Effect,
+//! #         event::Event,
+//! #         store::{Batch, Row, StoreResult, View},
+//! #     },
+//! # };
+//! # #[derive(Default)]
+//! # struct MemoryStore(BTreeMap<Vec<u8>, Vec<u8>>);
+//! # impl MemoryStore {
+//! #     fn commit(&mut self, batch: &Batch) {
+//! #         for (key, value) in batch.writes() {
+//! #             match value {
+//! #                 Some(value) => self.0.insert(key.to_vec(), value.to_vec()),
+//! #                 None => self.0.remove(key),
+//! #             };
+//! #         }
+//! #     }
+//! # }
+//! # impl View for MemoryStore {
+//! #     fn get(&self, key: &[u8]) -> StoreResult<Option<Vec<u8>>> {
+//! #         Ok(self.0.get(key).cloned())
+//! #     }
+//! #     fn scan(&self, prefix: &[u8], after: Option<&[u8]>, n: usize) -> StoreResult<Vec<Row>> {
+//! #         let rows = self.0.clone().into_iter();
+//! #         let rows = rows.filter(|(key, _)| key.starts_with(prefix) && Some(&key[..]) > after);
+//! #         Ok(rows.take(n).collect())
+//! #     }
+//! # }
+//! // The driver supplies a store (here a `BTreeMap` that implements `View`), randomness and time.
+//! let mut store = MemoryStore::default();
+//! let mut rng = rand_core::UnwrapErr(getrandom::SysRng);
+//! let now = Now { wall: Timestamp::from_millis(1_800_000_000_000), running: Duration::ZERO };
+//!
+//! let (vault, _) = Vault::create(Protection::None, &mut rng);
+//! let settings = Settings::new("Alice", NodeKind::Person);
+//! let (mut engine, step) = Engine::open(&store, vault, settings, now, &mut rng)?;
+//! store.commit(&step.writes);
+//!
+//! // A command is an event. Its writes are committed before anything is answered.
+//! let path: FieldPath = "contact/me/city".parse()?;
+//! let paris = Value::parse(Type::Text, "Paris")?;
+//! let input = Input::Typed(paris.clone());
+//! let item = SetItem { path: path.clone(), explicit: None, schema: None, input };
+//! let set = Set { items: vec![item], about: Vec::new() };
+//! let event = Event::Command { ticket: Ticket(1), command: set.erase() };
+//! let step = engine.handle(event, now, &mut rng, &store)?;
+//! store.commit(&step.writes);
+//!
+//! // The reply to a command is an effect.
+//! let get = Get::new(vec![Path::Field(path)], None);
+//! let event = Event::Command { ticket: Ticket(2), command: get.erase() };
+//! let mut step = engine.handle(event, now, &mut rng, &store)?;
+//! let Some(Effect::Reply { outcome: Ok(reply), .. }) = step.effects.pop() else {
+//!     panic!("the field is set");
+//! };
+//! let (fields, _): (Vec<FieldView>, _) = downcast(reply).expect("`Get` returns fields");
+//! assert_eq!(fields[0].value, paris);
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
 //!
 //! A selector says which fields are lent, and each value has exactly one encoding:
 //!

@@ -1,4 +1,5 @@
-//! Reaching a peer: dialling, encrypted sessions, and the gossip hints that say there is news.
+//! Reaching a peer: dialling, encrypted sessions, kept messages, and the gossip hints that ask a
+//! peer to connect.
 
 pub mod dialler;
 pub(crate) mod hints;

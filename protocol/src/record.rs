@@ -47,10 +47,12 @@ pub const SOURCE_TYPED: &str = "typed";
 /// The prefix of a given value's source. The giver's petname follows.
 pub const SOURCE_GIVEN: &str = "given:";
 
+/// A record with its current fields, in order of name.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct RecordRow {
     pub(crate) kind: Kind,
     pub(crate) id: RecordId,
+    /// The highest version that any of its fields ever had.
     last_version: u64,
     pub(crate) fields: Vec<FieldRow>,
 }
@@ -64,6 +66,7 @@ impl RecordRow {
     }
 }
 
+/// One version of a field.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct FieldRow {
     pub(crate) name: FieldName,
@@ -83,17 +86,22 @@ impl FieldRow {
     }
 }
 
+/// Where a field's value is stored.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 enum Kept {
+    /// In the record's row.
     Here(Value),
+    /// In a row of its own, because it is long.
     Apart,
 }
 
+/// A superseded version of a field.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct VersionRow(pub(crate) FieldRow);
 
 impl Coded for VersionRow {}
 
+/// The last version of a removed record, or of one that stopped being about a peer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct GraveRow {
     last_version: u64,
@@ -104,17 +112,22 @@ impl Coded for GraveRow {}
 /// How many records and fields the store holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct Counts {
+    /// The number of records.
     pub records: u64,
+    /// The number of their current fields.
     pub fields: u64,
 }
 
 impl Coded for Counts {}
 
-/// A field's present value, as lending needs it.
+/// A field's value at one version, as lending needs it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Present {
+    /// The value.
     pub value: Value,
+    /// Its version.
     pub version: u64,
+    /// When it was written.
     pub at: Timestamp,
 }
 
@@ -128,8 +141,10 @@ fn key_of(tx: &Tx<'_>, record: &RecordPath) -> (Key, [u8; 16]) {
     (Key::record(tx.kind_tag(&record.kind), tag), tag)
 }
 
+/// Reads a record's row, if the record exists.
 pub(crate) fn row_of(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Option<RecordRow>> {
-    tx.packed(&key_of(tx, record).0)
+    let (key, _) = key_of(tx, record);
+    tx.packed(&key)
 }
 
 /// Whether no record had this tag when the step began, and none has it now.
@@ -138,10 +153,15 @@ pub(crate) fn is_unused(tx: &Tx<'_>, kind: [u8; 8], tag: [u8; 16]) -> StoreResul
     Ok(!was_removed && !tx.has_packed::<RecordRow>(&Key::record(kind, tag))?)
 }
 
+/// Reads a record's row, and refuses if there is none.
 fn existing(tx: &Tx<'_>, record: &RecordPath) -> StepResult<RecordRow> {
-    Ok(row_of(tx, record)?.ok_or_else(|| Refusal::NoRecord {
-        record: record.to_string(),
-    })?)
+    match row_of(tx, record)? {
+        Some(row) => Ok(row),
+        None => Err(Refusal::NoRecord {
+            record: record.to_string(),
+        }
+        .into()),
+    }
 }
 
 /// Notes that a record stops being about a peer. Its versions up to here were about that peer,
@@ -155,24 +175,28 @@ pub(crate) fn changes_hands(
         return Ok(());
     };
 
-    let new = written
+    let first_new_version = written
         .iter()
-        .filter(|one| !one.unchanged && one.path.record == *record);
-    let last_version = new
-        .map(|one| one.version.saturating_sub(1))
-        .min()
-        .unwrap_or(row.last_version);
+        .filter(|field| !field.unchanged && field.path.record == *record)
+        .map(|field| field.version)
+        .min();
+    let last_version = match first_new_version {
+        Some(version) => version.saturating_sub(1),
+        None => row.last_version,
+    };
+
     let key = Key::last_about_another(tx.record_tag(record));
     tx.put(&key, &GraveRow { last_version });
     Ok(())
 }
 
-/// The last version from before a record changed hands, or 0.
+/// The last version from the time when a record was about another peer, or 0.
 pub(crate) fn last_about_another(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<u64> {
     let row: Option<GraveRow> = tx.get(&Key::last_about_another(tx.record_tag(record)))?;
     Ok(row.map_or(0, |row| row.last_version))
 }
 
+/// The value of this version of a field, which is read from its own row if it is long.
 pub(crate) fn load(tx: &Tx<'_>, path: &FieldPath, field: &FieldRow) -> StoreResult<Value> {
     match &field.value {
         Kept::Here(value) => Ok(value.clone()),
@@ -189,7 +213,7 @@ pub(crate) fn load(tx: &Tx<'_>, path: &FieldPath, field: &FieldRow) -> StoreResu
 }
 
 /// A field's current value, if there is one. The built-in field `id` holds the record's id, at
-/// [`ID_VERSION`]. A computed answer has the value that left last.
+/// [`ID_VERSION`]. A computed answer has the value that was disclosed last.
 pub fn present(tx: &Tx<'_>, path: &FieldPath) -> StoreResult<Option<Present>> {
     if let Some(answer) = ComputedAnswer::at(path) {
         return answers::newest(tx, answer, |_, _| true);
@@ -200,13 +224,14 @@ pub fn present(tx: &Tx<'_>, path: &FieldPath) -> StoreResult<Option<Present>> {
     present_in(tx, &row, &path.field)
 }
 
+/// Like [`present`], for a record whose row was already read.
 pub(crate) fn present_in(
     tx: &Tx<'_>,
     row: &RecordRow,
     field: &FieldName,
 ) -> StoreResult<Option<Present>> {
     if field.is_id() {
-        let at = row
+        let created_at = row
             .fields
             .iter()
             .map(|field| field.at)
@@ -215,7 +240,7 @@ pub(crate) fn present_in(
         return Ok(Some(Present {
             value: Value::text(row.id.as_str()),
             version: ID_VERSION,
-            at,
+            at: created_at,
         }));
     }
 
@@ -237,21 +262,21 @@ pub(crate) fn at_version(
     version: u64,
 ) -> StoreResult<Option<Present>> {
     if let Some(answer) = ComputedAnswer::at(path) {
-        return answers::newest(tx, answer, |_, its| its == version);
+        return answers::newest(tx, answer, |_, candidate| candidate == version);
     }
 
-    let former = Key::version(
+    let superseded_key = Key::version(
         tx.record_tag(&path.record),
         tx.field_tag(&path.field),
         version,
     );
-    match tx.get::<VersionRow>(&former)? {
+    match tx.get::<VersionRow>(&superseded_key)? {
         Some(VersionRow(field)) => Ok(Some(Present {
             value: load(tx, path, &field)?,
             version,
             at: field.at,
         })),
-        None => Ok(present(tx, path)?.filter(|present| present.version == version)),
+        None => Ok(present(tx, path)?.filter(|current| current.version == version)),
     }
 }
 
@@ -265,7 +290,10 @@ fn view(tx: &Tx<'_>, path: &FieldPath, field: &FieldRow) -> StoreResult<FieldVie
     ))
 }
 
-/// One field of ours.
+/// Reads one field of ours.
+///
+/// # Errors
+/// [`Refusal::NoRecord`] or [`Refusal::NoField`].
 pub fn field(tx: &Tx<'_>, path: &FieldPath) -> StepResult<FieldView> {
     let row = existing(tx, &path.record)?;
     field_of(tx, &row, path)?.ok_or_else(|| no_field(&row, path).into())
@@ -297,16 +325,19 @@ fn field_of(tx: &Tx<'_>, row: &RecordRow, path: &FieldPath) -> StoreResult<Optio
 }
 
 fn no_field(row: &RecordRow, path: &FieldPath) -> Refusal {
-    let wanted = path.field.as_str();
-    let nearest = suggest::nearest(wanted, row.fields.iter().map(|field| field.name.as_str()));
+    let name = path.field.as_str();
+    let nearest = suggest::nearest(name, row.fields.iter().map(|field| field.name.as_str()));
     Refusal::NoField {
         record: path.record.to_string(),
-        field: wanted.to_owned(),
+        field: name.to_owned(),
         nearest: nearest.unwrap_or_default(),
     }
 }
 
-/// All fields of one record of ours.
+/// Reads all fields of one record of ours.
+///
+/// # Errors
+/// [`Refusal::NoRecord`].
 pub fn fields(tx: &Tx<'_>, record: &RecordPath) -> StepResult<Vec<FieldView>> {
     let row = existing(tx, record)?;
     let about = about::named(tx, record)?;
@@ -323,14 +354,18 @@ pub fn fields(tx: &Tx<'_>, record: &RecordPath) -> StepResult<Vec<FieldView>> {
 
 /// A page of our records, of one kind or of all. The cursor is a record's path.
 pub fn list(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> StepResult<Listing<RecordView>> {
-    let Listing { items: rows, next } = page.cut(rows(tx, kind, page)?.into_iter(), |row| {
-        row.path().to_string()
-    });
+    let Listing { items: rows, next } = list_rows(tx, kind, page)?;
     let items = rows
         .iter()
         .map(|row| record_view(tx, row))
         .collect::<Result<_, _>>()?;
     Ok(Listing { items, next })
+}
+
+/// A page of rows, of one kind or of all.
+fn list_rows(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> StepResult<Listing<RecordRow>> {
+    let found = rows(tx, kind, page)?;
+    Ok(page.cut(found.into_iter(), |row| row.path().to_string()))
 }
 
 /// What `list` shows of one record.
@@ -341,52 +376,48 @@ pub fn one(tx: &Tx<'_>, record: &RecordPath) -> StepResult<RecordView> {
 
 fn record_view(tx: &Tx<'_>, row: &RecordRow) -> StoreResult<RecordView> {
     let record = row.path();
+    let field_names = row
+        .fields
+        .iter()
+        .map(|field| field.name.to_string())
+        .collect();
+    let last_change = row.fields.iter().map(|field| field.at).max();
     Ok(RecordView {
         id: record.to_string(),
         kind: row.kind.clone(),
-        fields: row
-            .fields
-            .iter()
-            .map(|field| field.name.to_string())
-            .collect(),
-        at: row
-            .fields
-            .iter()
-            .map(|field| field.at)
-            .max()
-            .unwrap_or_default(),
+        fields: field_names,
+        at: last_change.unwrap_or_default(),
         about: about::named(tx, &record)?,
     })
 }
 
-/// One row more than the page holds, so that the caller sees whether there is a next one.
+/// Reads one row more than the page holds, so that the caller sees whether there is a next one.
 pub(crate) fn rows(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> StepResult<Vec<RecordRow>> {
     let after = match &page.after {
         Some(cursor) => {
             let record: RecordPath = cursor
                 .parse()
                 .map_err(|error| Refusal::bad_path(cursor, &error))?;
-            Some(key_of(tx, &record).0)
+            let (key, _) = key_of(tx, &record);
+            Some(key)
         }
         None => None,
     };
-    let wanted = page.limit.saturating_add(1);
+    let limit = page.limit.saturating_add(1);
     let Some(kind) = kind else {
-        let rows = tx.scan_packed(&Key::table(Table::Records), after.as_ref(), wanted)?;
-        return Ok(rows.into_iter().map(|row| row.1).collect());
+        let rows = tx.scan_packed(&Key::table(Table::Records), after.as_ref(), limit)?;
+        return Ok(rows.into_iter().map(|(_, row)| row).collect());
     };
 
+    // The bucket comes before the kind in a key, so each bucket needs its own scan.
     let kind_tag = tx.kind_tag(kind);
     let mut found = Vec::new();
     for bucket in after.as_ref().map_or(0, Key::bucket)..=u8::MAX {
         let prefix = Key::records_of(bucket, kind_tag);
         let start = after.as_ref().filter(|key| key.bucket() == bucket);
-        found.extend(
-            tx.scan_packed(&prefix, start, wanted - found.len())?
-                .into_iter()
-                .map(|row| row.1),
-        );
-        if found.len() >= wanted {
+        let rows = tx.scan_packed(&prefix, start, limit - found.len())?;
+        found.extend(rows.into_iter().map(|(_, row)| row));
+        if found.len() >= limit {
             break;
         }
     }
@@ -410,14 +441,14 @@ pub(crate) fn chunk(
     Ok(rows)
 }
 
-/// Up to `most` values of each of these columns, from the records that a `*` covers for a peer. One
-/// scan serves all columns, since a peer chooses how many it asks for.
+/// Up to `limit` values of each of these columns, from the records that a `*` covers for a peer.
+/// One scan serves all columns, since a peer chooses how many it asks for.
 pub fn columns(
     tx: &Tx<'_>,
     peer: Option<RelationshipId>,
     kind: &Kind,
     fields: &[&FieldName],
-    most: usize,
+    limit: usize,
     is_left_out: impl Fn(&FieldPath) -> StoreResult<bool>,
 ) -> StepResult<Vec<Vec<FieldView>>> {
     const ROWS_AT_ONCE: usize = 1_000;
@@ -427,25 +458,22 @@ pub fn columns(
         let rows = covered(tx, peer, kind, after.as_ref(), ROWS_AT_ONCE)?;
         for row in &rows {
             for (name, views) in fields.iter().copied().zip(&mut columns) {
-                let may_have_it =
-                    name.is_id() || row.fields.iter().any(|field| field.name == *name);
-                if may_have_it && views.len() < most {
-                    let path = row.path().field(name.clone());
-                    if !is_left_out(&path)? {
-                        views.extend(field_of(tx, row, &path)?);
-                    }
+                let has_field = name.is_id() || row.fields.iter().any(|field| field.name == *name);
+                if !has_field || views.len() >= limit {
+                    continue;
+                }
+                let path = row.path().field(name.clone());
+                if !is_left_out(&path)? {
+                    views.extend(field_of(tx, row, &path)?);
                 }
             }
         }
 
-        match rows.last() {
-            Some(last)
-                if rows.len() == ROWS_AT_ONCE && columns.iter().any(|views| views.len() < most) =>
-            {
-                after = Some(last.path());
-            }
-            _ => return Ok(columns),
+        let are_all_full = columns.iter().all(|views| views.len() >= limit);
+        if rows.len() < ROWS_AT_ONCE || are_all_full {
+            return Ok(columns);
         }
+        after = rows.last().map(RecordRow::path);
     }
 }
 
@@ -454,13 +482,13 @@ pub fn history(tx: &Tx<'_>, path: &FieldPath, page: &Page) -> StepResult<Listing
     let record_tag = tx.record_tag(&path.record);
     let field_tag = tx.field_tag(&path.field);
     let row = existing(tx, &path.record)?;
-    let present = row.fields.iter().find(|field| field.name == path.field);
+    let current = row.fields.iter().find(|field| field.name == path.field);
     let mut versions: Vec<FieldRow> = tx
         .scan_all::<VersionRow>(&Key::versions_of(record_tag, field_tag))?
         .into_iter()
-        .map(|(_, row)| row.0)
+        .map(|(_, VersionRow(field))| field)
         .collect();
-    versions.extend(present.cloned());
+    versions.extend(current.cloned());
     if versions.is_empty() {
         return Err(no_field(&row, path).into());
     }
@@ -476,13 +504,11 @@ pub fn history(tx: &Tx<'_>, path: &FieldPath, page: &Page) -> StepResult<Listing
     let older = versions.iter().filter(|field| field.version < before);
     let Listing { items, next } = page.cut(older, |field| field.version.to_string());
 
-    Ok(Listing {
-        items: items
-            .into_iter()
-            .map(|field| view(tx, path, field))
-            .collect::<Result<_, _>>()?,
-        next,
-    })
+    let items = items
+        .into_iter()
+        .map(|field| view(tx, path, field))
+        .collect::<Result<_, _>>()?;
+    Ok(Listing { items, next })
 }
 
 /// Every field of a record, including its id, with its version.
@@ -511,9 +537,7 @@ pub fn export(
     kind: Option<&Kind>,
     page: &Page,
 ) -> StepResult<Listing<ExportedRecord>> {
-    let Listing { items: rows, next } = page.cut(rows(tx, kind, page)?.into_iter(), |row| {
-        row.path().to_string()
-    });
+    let Listing { items: rows, next } = list_rows(tx, kind, page)?;
     let mut items = Vec::<ExportedRecord>::new();
     let mut bytes = 0;
     for row in rows {
@@ -522,40 +546,43 @@ pub fn export(
             return Ok(Listing { items, next });
         }
 
-        let record = RecordPath {
-            kind: row.kind,
-            id: row.id,
-        };
-        let mut fields = Vec::with_capacity(row.fields.len());
-        for field in row.fields {
-            let path = [
-                record.kind.as_str(),
-                record.id.as_str(),
-                field.name.as_str(),
-            ]
-            .join("/");
-            let value = match field.value {
-                Kept::Here(value) => value,
-                Kept::Apart => load(tx, &record.field(field.name.clone()), &field)?,
-            };
-            fields.push((
-                field.name,
-                FieldView::new(path, value, field.version, field.at, field.source),
-            ));
-        }
-
-        let about = about::named(tx, &record)?;
-        let exported = ExportedRecord {
-            about,
-            ..ExportedRecord::new(record, fields)
-        };
+        let exported = export_row(tx, row)?;
         bytes += exported.bytes();
         items.push(exported);
     }
     Ok(Listing { items, next })
 }
 
-/// Recounts everything: what [`counts`] should say.
+/// Moves a row's values into an export, and reads its long ones.
+fn export_row(tx: &Tx<'_>, row: RecordRow) -> StoreResult<ExportedRecord> {
+    let record = RecordPath {
+        kind: row.kind,
+        id: row.id,
+    };
+    let mut fields = Vec::with_capacity(row.fields.len());
+    for field in row.fields {
+        let path = [
+            record.kind.as_str(),
+            record.id.as_str(),
+            field.name.as_str(),
+        ]
+        .join("/");
+        let value = match field.value {
+            Kept::Here(value) => value,
+            Kept::Apart => load(tx, &record.field(field.name.clone()), &field)?,
+        };
+        let field_view = FieldView::new(path, value, field.version, field.at, field.source);
+        fields.push((field.name, field_view));
+    }
+
+    let about = about::named(tx, &record)?;
+    Ok(ExportedRecord {
+        about,
+        ..ExportedRecord::new(record, fields)
+    })
+}
+
+/// Counts all records and fields by reading them, to check what [`counts`] returns.
 pub(crate) fn recount(tx: &Tx<'_>) -> StoreResult<Counts> {
     let mut counts = Counts::default();
     let mut after = None;
@@ -583,38 +610,56 @@ pub(crate) fn covered(
     limit: usize,
 ) -> StepResult<Vec<RecordRow>> {
     if kind.as_str() == ONLY_FOR {
-        let peer = match peer {
-            Some(peer) if after.is_none() && limit > 0 => peer,
-            _ => return Ok(Vec::new()),
+        // A peer has one record of this kind at most, so there is only a first page.
+        let Some(peer) = peer else {
+            return Ok(Vec::new());
         };
+        if after.is_some() || limit == 0 {
+            return Ok(Vec::new());
+        }
+
         let id =
             RecordId::parse(&peer.long()).expect("an id has only letters, digits and a hyphen");
-        return Ok(Vec::from_iter(row_of(
-            tx,
-            &RecordPath {
-                kind: kind.clone(),
-                id,
-            },
-        )?));
+        let record = RecordPath {
+            kind: kind.clone(),
+            id,
+        };
+        return Ok(row_of(tx, &record)?.into_iter().collect());
     }
 
-    if !is_companys(tx)? {
-        return chunk(tx, kind, after, limit);
+    if is_companys(tx)? {
+        Ok(scan_about_peer_or_everybody(tx, peer, kind, after, limit)?)
+    } else {
+        chunk(tx, kind, after, limit)
     }
+}
 
+/// Merges a company's records about a peer with those about everybody, in the order of their tags.
+fn scan_about_peer_or_everybody(
+    tx: &Tx<'_>,
+    peer: Option<RelationshipId>,
+    kind: &Kind,
+    after: Option<&RecordPath>,
+    limit: usize,
+) -> StoreResult<Vec<RecordRow>> {
     let kind = tx.kind_tag(kind);
     let after = after.map(|record| tx.record_tag(record));
+    // In the index, `None` stands for everybody.
+    let mut subjects = vec![None];
+    if peer.is_some() {
+        subjects.push(peer);
+    }
+
     let mut tags = BTreeSet::new();
-    for about in std::iter::once(None).chain(peer.map(Some)) {
+    for about in subjects {
         let start = after.map(|record| Key::among(about, kind, record));
         let rows = tx.scan::<AmongRow>(&Key::kind_among(about, kind), start.as_ref(), limit)?;
-        tags.extend(rows.iter().map(|(key, _)| key.sixteen(24)));
+        tags.extend(rows.iter().map(|(key, _)| key.indexed_record_tag()));
     }
 
     let missing = || StoreFault::damaged("a record about somebody is missing");
-    let rows = tags
-        .into_iter()
+    tags.into_iter()
         .take(limit)
-        .map(|tag| tx.packed(&Key::record(kind, tag))?.ok_or_else(missing));
-    Ok(rows.collect::<Result<_, _>>()?)
+        .map(|tag| tx.packed(&Key::record(kind, tag))?.ok_or_else(missing))
+        .collect()
 }

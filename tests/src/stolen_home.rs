@@ -72,7 +72,8 @@ pub fn loot_home(home: &Path, way: &Way) -> Result<(Loot, Vec<Vec<u8>>), HomeErr
     } else {
         EngineName::Sled
     };
-    let store = allod_store::open(engine, copy.path(), true).map_err(HomeError::Store)?;
+    let store = allod_store::open(engine, copy.path(), allod_store::IfMissing::Fail)
+        .map_err(HomeError::Store)?;
     loot.rows.extend(
         store
             .scan(&[], None, usize::MAX)

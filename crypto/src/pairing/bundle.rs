@@ -17,9 +17,11 @@ use crate::{
 /// One side's public keys and ids in one relationship.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Bundle {
+    /// The Ed25519 public key, which verifies this side's signatures.
     pub verify_key: VerifyKey,
     /// The X25519 public key, which is the static key of Noise handshakes.
     pub agreement: [u8; 32],
+    /// The X-Wing public key, to which the peer encapsulates a secret while pairing.
     pub xwing_public: [u8; PUBLIC_BYTES],
     /// The id by which the peer names this relationship when it opens a session.
     pub route_id: [u8; 16],
@@ -33,10 +35,12 @@ pub struct Bundle {
 pub struct BundleError;
 
 impl Bundle {
+    /// The length of an encoded bundle.
     pub const BYTES: usize = 1 + 32 + 32 + PUBLIC_BYTES + 16 + 16;
     const VERSION: u8 = 1;
 
-    /// `version:u8 ‖ verify key:32 ‖ agreement key:32 ‖ X-Wing key:1216 ‖ route id:16 ‖ log id:16`
+    /// Encodes the bundle as `version:u8 ‖ verify key:32 ‖ agreement key:32 ‖ X-Wing key:1216 ‖
+    /// route id:16 ‖ log id:16`.
     pub fn to_bytes(&self) -> [u8; Bundle::BYTES] {
         let parts: [&[u8]; 6] = [
             &[Bundle::VERSION],
@@ -57,22 +61,23 @@ impl Bundle {
     /// # Errors
     /// [`BundleError`] if the length or version is wrong, or a key is unusable.
     pub fn from_bytes(bytes: &[u8]) -> Result<Bundle, BundleError> {
-        let mut parts = Reader {
+        let mut reader = Reader {
             rest: bytes,
             error: BundleError,
         };
-        if parts.array::<1>()? != [Bundle::VERSION] {
+        if reader.array::<1>()? != [Bundle::VERSION] {
             return Err(BundleError);
         }
 
         let bundle = Bundle {
-            verify_key: VerifyKey::from_bytes(parts.array()?),
-            agreement: parts.array()?,
-            xwing_public: parts.array()?,
-            route_id: parts.array()?,
-            log_id: parts.array()?,
+            verify_key: VerifyKey::from_bytes(reader.array()?),
+            agreement: reader.array()?,
+            xwing_public: reader.array()?,
+            route_id: reader.array()?,
+            log_id: reader.array()?,
         };
-        parts.end()?;
+        reader.end()?;
+
         let is_usable = bundle.verify_key.is_usable()
             && is_contributory(&bundle.agreement)
             && xwing::is_usable(&bundle.xwing_public);
@@ -110,6 +115,7 @@ pub struct BundleSecrets {
 impl BundleSecrets {
     const BYTES: usize = 3 * 32 + 2 * 16;
 
+    /// Generates fresh keys and ids for one relationship.
     pub fn generate(rng: &mut dyn CryptoRng) -> BundleSecrets {
         let signing = SigningIdentity::random(rng);
         let agreement = AgreementIdentity::random(rng);
@@ -127,6 +133,7 @@ impl BundleSecrets {
         }
     }
 
+    /// The public half, which the peer receives.
     pub fn bundle(&self) -> Bundle {
         Bundle {
             verify_key: self.signing.public(),
@@ -154,23 +161,28 @@ impl BundleSecrets {
     }
 
     /// Parses the output of [`BundleSecrets::to_bytes`].
+    ///
+    /// # Errors
+    /// [`BundleError`] if the length is wrong.
     pub fn from_bytes(bytes: &[u8]) -> Result<BundleSecrets, BundleError> {
-        let mut parts = Reader {
+        let mut reader = Reader {
             rest: bytes,
             error: BundleError,
         };
-        let mut key = || parts.array().map(Zeroizing::new);
-        let signing = key()?;
-        let agreement = key()?;
-        let xwing = key()?;
-        let secrets = BundleSecrets {
+        let signing = Zeroizing::new(reader.array()?);
+        let agreement = Zeroizing::new(reader.array()?);
+        let xwing = Zeroizing::new(reader.array()?);
+        let route_id = reader.array()?;
+        let log_id = reader.array()?;
+        reader.end()?;
+
+        Ok(BundleSecrets {
             signing: SigningIdentity::from_bytes(&signing),
             agreement: AgreementIdentity::from_bytes(&agreement),
             xwing: XWingSecret::from_bytes(&xwing),
-            route_id: parts.array()?,
-            log_id: parts.array()?,
-        };
-        parts.end().map(|()| secrets)
+            route_id,
+            log_id,
+        })
     }
 }
 

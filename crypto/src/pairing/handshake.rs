@@ -50,24 +50,34 @@ const MAC_BYTES: usize = 32;
 /// Why a pairing message was refused. The reason stays local and is never sent to the other side.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PairingRefused {
+    /// The message does not decrypt in this handshake.
     #[error(
-        "a message does not fit this handshake: other invitation, other role, changed, or out of turn"
+        "a message does not fit this handshake: other invitation, other role, changed, \
+         or out of turn"
     )]
     NotGenuine,
+    /// The message decrypts, but has the wrong length.
     #[error("a message has another length than its place asks for")]
     Malformed,
+    /// The peer's bundle or X-Wing ciphertext is invalid.
     #[error("the other side sent keys that can't be used")]
     UnusableKeys,
+    /// The bundle is not the one whose hash is in the invitation.
     #[error("the answer did not come from whoever showed the invitation")]
     NotTheInviter,
+    /// The peer's Noise static key differs from the agreement key in its bundle.
     #[error("the other side's handshake key is not the one in its bundle")]
     OtherStaticKey,
+    /// The scanner's nonce and bundle do not match its commitment in message 1.
     #[error("the scanner revealed another bundle than it committed to")]
     CommitmentBroken,
+    /// The peer's bundle reflects one of our keys or ids.
     #[error("the other side sent keys or ids of our own")]
     Echo,
+    /// The peer's signature over the transcript is invalid.
     #[error("the other side did not sign what we saw")]
     BadSignature,
+    /// The peer's MAC is invalid, so it derived another secret.
     #[error("the other side did not arrive at the same secret")]
     BadConfirmation,
 }
@@ -99,9 +109,13 @@ impl From<BadXWing> for PairingRefused {
 /// Our keys and ids in the new relationship.
 #[derive(Debug)]
 pub struct RelationshipKeys {
+    /// Signs the entries of our log.
     pub signing: SigningIdentity,
+    /// The static key of our session handshakes.
     pub agreement: AgreementIdentity,
+    /// The id by which the peer names this relationship when it opens a session.
     pub route_id: [u8; 16],
+    /// The id of the log that we write.
     pub log_id: [u8; 16],
 }
 
@@ -110,10 +124,15 @@ pub struct RelationshipKeys {
 pub struct Paired {
     /// The relationship secret of generation 0.
     pub rs: RelationshipSecret,
+    /// Our role in the pairing.
     pub role: Role,
+    /// Our secret keys and our ids.
     pub my: RelationshipKeys,
+    /// The public keys and ids that we sent.
     pub my_bundle: Bundle,
+    /// The public keys and ids of the peer.
     pub their_bundle: Bundle,
+    /// The short authentication string, which both people compare.
     pub sas: Sas,
     /// The transcript hash, which is the same on both sides.
     pub transcript: [u8; 32],
@@ -177,6 +196,9 @@ impl Inviter {
 
     /// Takes message 1, and returns message 2. Send it only after the invitation is durably marked
     /// as used.
+    ///
+    /// # Errors
+    /// [`PairingRefused`] if the message was not made with this invitation, or is malformed.
     pub fn on_first(
         mut self,
         first: &[u8],
@@ -186,16 +208,14 @@ impl Inviter {
             .as_slice()
             .try_into()
             .map_err(|_| PairingRefused::Malformed)?;
-        let second = self
-            .handshake
-            .write(&[self.my_bundle.to_bytes().as_slice(), &self.nonce].concat())?;
-        Ok((
-            InviterAwaitsThird {
-                inviter: self,
-                commitment,
-            },
-            second,
-        ))
+
+        let reply = [self.my_bundle.to_bytes().as_slice(), &self.nonce].concat();
+        let second = self.handshake.write(&reply)?;
+        let state = InviterAwaitsThird {
+            inviter: self,
+            commitment,
+        };
+        Ok((state, second))
     }
 }
 
@@ -208,6 +228,10 @@ pub struct InviterAwaitsThird {
 
 impl InviterAwaitsThird {
     /// Takes message 3, and answers with message 4.
+    ///
+    /// # Errors
+    /// [`PairingRefused`] if the message is invalid, breaks the scanner's commitment, or holds
+    /// unusable keys.
     pub fn on_third(
         self,
         third: &[u8],
@@ -220,15 +244,17 @@ impl InviterAwaitsThird {
             nonce,
             invitation_hash,
         } = self.inviter;
+
         let payload = handshake.read(third)?;
-        let mut parts = Reader {
+        let mut reader = Reader {
             rest: &payload,
             error: PairingRefused::Malformed,
         };
-        let their_nonce = parts.array::<NONCE_BYTES>()?;
-        let their_bundle_bytes = parts.array::<{ Bundle::BYTES }>()?;
-        let for_inviter = parts.array::<CIPHERTEXT_BYTES>()?;
-        parts.end()?;
+        let their_nonce = reader.array::<NONCE_BYTES>()?;
+        let their_bundle_bytes = reader.array::<{ Bundle::BYTES }>()?;
+        let for_inviter = reader.array::<CIPHERTEXT_BYTES>()?;
+        reader.end()?;
+
         if !ct_eq(
             &self.commitment,
             &commitment(&their_nonce, &their_bundle_bytes),
@@ -240,7 +266,7 @@ impl InviterAwaitsThird {
         let secret_for_inviter = secrets.xwing.decapsulate(&for_inviter)?;
         let (for_scanner, secret_for_scanner) =
             xwing::encapsulate(&their_bundle.xwing_public, rng)?;
-        let said = Transcript {
+        let transcript = Transcript {
             split: handshake.finish()?,
             invitation_hash,
             inviter: my_bundle.to_bytes(),
@@ -248,14 +274,15 @@ impl InviterAwaitsThird {
             for_inviter,
             for_scanner,
         };
-        let outcome = said.outcome(
+        let outcome = transcript.outcome(
             &secret_for_inviter,
             &secret_for_scanner,
             &their_nonce,
             &nonce,
         );
+
         let proof = outcome.proof(Role::Inviter, &secrets.signing);
-        let fourth = said.seal(
+        let fourth = transcript.seal(
             Role::Inviter,
             &[for_scanner.as_slice(), &proof].concat(),
             rng,
@@ -267,7 +294,11 @@ impl InviterAwaitsThird {
             my_bundle,
             their_bundle,
         );
-        Ok((InviterAwaitsFifth { paired, said }, fourth))
+        let state = InviterAwaitsFifth {
+            paired,
+            said: transcript,
+        };
+        Ok((state, fourth))
     }
 }
 
@@ -281,6 +312,9 @@ pub struct InviterAwaitsFifth {
 impl InviterAwaitsFifth {
     /// Takes message 5, and verifies that the scanner derived the same secret and signed the
     /// transcript.
+    ///
+    /// # Errors
+    /// [`PairingRefused`] if the message, its signature or its MAC is invalid.
     pub fn on_fifth(self, fifth: &[u8]) -> Result<Paired, PairingRefused> {
         let proof = self.said.open(Role::Scanner, fifth)?;
         check_proof(
@@ -323,19 +357,16 @@ impl Scanner {
         )?;
         let nonce = fresh_nonce(rng);
         let first = handshake.write(&commitment(&nonce, &my_bundle.to_bytes()))?;
-        let bundle_hash = *invitation.bundle_hash();
 
-        Ok((
-            ScannerAwaitsSecond {
-                handshake,
-                secrets,
-                my_bundle,
-                nonce,
-                invitation_hash,
-                bundle_hash,
-            },
-            first,
-        ))
+        let state = ScannerAwaitsSecond {
+            handshake,
+            secrets,
+            my_bundle,
+            nonce,
+            invitation_hash,
+            bundle_hash: *invitation.bundle_hash(),
+        };
+        Ok((state, first))
     }
 }
 
@@ -353,19 +384,24 @@ pub struct ScannerAwaitsSecond {
 
 impl ScannerAwaitsSecond {
     /// Takes message 2, and answers with message 3.
+    ///
+    /// # Errors
+    /// [`PairingRefused`] if the message is invalid, or its bundle is not the one that the
+    /// invitation names.
     pub fn on_second(
         mut self,
         second: &[u8],
         rng: &mut dyn CryptoRng,
     ) -> Result<(ScannerAwaitsFourth, Vec<u8>), PairingRefused> {
         let payload = self.handshake.read(second)?;
-        let mut parts = Reader {
+        let mut reader = Reader {
             rest: &payload,
             error: PairingRefused::Malformed,
         };
-        let their_bundle_bytes = parts.array::<{ Bundle::BYTES }>()?;
-        let their_nonce = parts.array::<NONCE_BYTES>()?;
-        parts.end()?;
+        let their_bundle_bytes = reader.array::<{ Bundle::BYTES }>()?;
+        let their_nonce = reader.array::<NONCE_BYTES>()?;
+        reader.end()?;
+
         if !ct_eq(&sha256(&[&their_bundle_bytes]), &self.bundle_hash) {
             return Err(PairingRefused::NotTheInviter);
         }
@@ -377,16 +413,18 @@ impl ScannerAwaitsSecond {
         let third = self
             .handshake
             .write(&[self.nonce.as_slice(), &my_bundle_bytes, &for_inviter].concat())?;
-        let said = Transcript {
+
+        let transcript = Transcript {
             split: self.handshake.finish()?,
             invitation_hash: self.invitation_hash,
             inviter: their_bundle_bytes,
             scanner: my_bundle_bytes,
             for_inviter,
+            // Message 4 brings this ciphertext.
             for_scanner: [0; CIPHERTEXT_BYTES],
         };
         let state = ScannerAwaitsFourth {
-            said,
+            said: transcript,
             secrets: self.secrets,
             my_bundle: self.my_bundle,
             their_bundle,
@@ -412,18 +450,21 @@ pub struct ScannerAwaitsFourth {
 
 impl ScannerAwaitsFourth {
     /// Takes message 4, in which the inviter proves itself, and answers with message 5.
+    ///
+    /// # Errors
+    /// [`PairingRefused`] if the message, its signature or its MAC is invalid.
     pub fn on_fourth(
         mut self,
         fourth: &[u8],
         rng: &mut dyn CryptoRng,
     ) -> Result<(Paired, Vec<u8>), PairingRefused> {
         let payload = self.said.open(Role::Inviter, fourth)?;
-        let mut parts = Reader {
+        let mut reader = Reader {
             rest: &payload,
             error: PairingRefused::Malformed,
         };
-        self.said.for_scanner = parts.array()?;
-        let their_proof = parts.rest;
+        self.said.for_scanner = reader.array()?;
+        let their_proof = reader.rest;
 
         let secret_for_scanner = self.secrets.xwing.decapsulate(&self.said.for_scanner)?;
         let outcome = self.said.outcome(
@@ -439,21 +480,17 @@ impl ScannerAwaitsFourth {
             &outcome.transcript,
             &self.their_bundle,
         )?;
+
         let proof = outcome.proof(Role::Scanner, &self.secrets.signing);
         let fifth = self.said.seal(Role::Scanner, &proof, rng);
-        let BundleSecrets {
-            signing, agreement, ..
-        } = self.secrets;
-        Ok((
-            outcome.paired(
-                Role::Scanner,
-                signing,
-                agreement,
-                self.my_bundle,
-                self.their_bundle,
-            ),
-            fifth,
-        ))
+        let paired = outcome.paired(
+            Role::Scanner,
+            self.secrets.signing,
+            self.secrets.agreement,
+            self.my_bundle,
+            self.their_bundle,
+        );
+        Ok((paired, fifth))
     }
 }
 
@@ -469,6 +506,7 @@ struct Transcript {
 }
 
 impl Transcript {
+    /// Derives the relationship secret, the transcript hash and the short authentication string.
     fn outcome(
         &self,
         secret_for_inviter: &SecretKey,
@@ -482,7 +520,7 @@ impl Transcript {
             &self.for_inviter,
             &self.for_scanner,
         ]);
-        let rs = RelationshipSecret::from_key(SecretKey::extract(
+        let secret = RelationshipSecret::from_key(SecretKey::extract(
             &self.split.hash,
             &[
                 self.split.from_first.expose(),
@@ -501,12 +539,13 @@ impl Transcript {
             &self.for_inviter,
             &self.for_scanner,
         ]);
+
         let mut sas = [0; SAS_BYTES];
         let bundles = sha256(&[&self.inviter, &self.scanner]);
         let info: [&[u8]; 3] = [b"allod/sas-code/1", &bundles, &roles()];
         hkdf(&[0; 32], &[scanner_nonce, inviter_nonce], &info, &mut sas);
         Outcome {
-            rs,
+            rs: secret,
             transcript,
             sas: Sas::from_bytes(sas),
         }
@@ -537,18 +576,17 @@ impl Transcript {
             Role::Scanner => (&self.split.from_first, 5),
         };
         let key = direction.derive_parts(&[b"allod/pair/message/1", &[message], &self.split.hash]);
-        (
-            key,
-            Aad::new(b"pairing-message")
-                .hash(&self.split.hash)
-                .u8(message)
-                .finish(),
-        )
+        let aad = Aad::new(b"pairing-message")
+            .hash(&self.split.hash)
+            .u8(message)
+            .finish();
+        (key, aad)
     }
 }
 
 opaque_debug!(Transcript);
 
+/// What both sides derive from the transcript.
 struct Outcome {
     rs: RelationshipSecret,
     transcript: [u8; 32],
@@ -556,11 +594,12 @@ struct Outcome {
 }
 
 impl Outcome {
+    /// Our signature and MAC over the transcript and our role.
     fn proof(&self, role: Role, signing: &SigningIdentity) -> [u8; SIGNATURE_BYTES + MAC_BYTES] {
-        let said = said_by(&self.transcript, role);
+        let message = said_by(&self.transcript, role);
         let mut proof = [0; SIGNATURE_BYTES + MAC_BYTES];
-        proof[..SIGNATURE_BYTES].copy_from_slice(&signing.sign(SIGNATURE_DOMAIN, &said));
-        proof[SIGNATURE_BYTES..].copy_from_slice(&hmac32(&self.rs.confirm_key(role), &[&said]));
+        proof[..SIGNATURE_BYTES].copy_from_slice(&signing.sign(SIGNATURE_DOMAIN, &message));
+        proof[SIGNATURE_BYTES..].copy_from_slice(&hmac32(&self.rs.confirm_key(role), &[&message]));
         proof
     }
 
@@ -590,26 +629,28 @@ impl Outcome {
     }
 }
 
+/// Verifies the signature and the MAC of the side with this role and bundle.
 fn check_proof(
     proof: &[u8],
     role: Role,
-    rs: &RelationshipSecret,
+    secret: &RelationshipSecret,
     transcript: &[u8; 32],
     bundle: &Bundle,
 ) -> Result<(), PairingRefused> {
-    let mut parts = Reader {
+    let mut reader = Reader {
         rest: proof,
         error: PairingRefused::Malformed,
     };
-    let signature = parts.array::<SIGNATURE_BYTES>()?;
-    let mac = parts.array::<MAC_BYTES>()?;
-    parts.end()?;
-    let said = said_by(transcript, role);
+    let signature = reader.array::<SIGNATURE_BYTES>()?;
+    let mac = reader.array::<MAC_BYTES>()?;
+    reader.end()?;
+
+    let message = said_by(transcript, role);
     bundle
         .verify_key
-        .verify(SIGNATURE_DOMAIN, &said, &signature)
+        .verify(SIGNATURE_DOMAIN, &message, &signature)
         .map_err(|_| PairingRefused::BadSignature)?;
-    if ct_eq(&hmac32(&rs.confirm_key(role), &[&said]), &mac) {
+    if ct_eq(&hmac32(&secret.confirm_key(role), &[&message]), &mac) {
         Ok(())
     } else {
         Err(PairingRefused::BadConfirmation)
@@ -617,10 +658,10 @@ fn check_proof(
 }
 
 fn said_by(transcript: &[u8; 32], role: Role) -> [u8; 33] {
-    let mut said = [0; 33];
-    said[..32].copy_from_slice(transcript);
-    said[32] = role.byte();
-    said
+    let mut message = [0; 33];
+    message[..32].copy_from_slice(transcript);
+    message[32] = role.byte();
+    message
 }
 
 /// Parses the peer's bundle, and checks that its keys are usable, match this handshake, and are not

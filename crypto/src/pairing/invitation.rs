@@ -45,7 +45,7 @@ const WAY_ADDRESS: u8 = 1;
 const WAY_BOX: u8 = 2;
 const RAW_MAX_BYTES: usize = (INVITATION_TEXT_MAX_BYTES - PREFIX.len()) * 5 / 8;
 const CHECKSUM_BYTES: usize = 4;
-/// The end of a secret that says that its inviter finds invitations by name.
+/// How many bytes at the end of a secret mark an invitation that its inviter finds by name.
 const MARK_BYTES: usize = 4;
 /// How much of an invalid text is quoted in the error.
 const BEGINS_CHARACTERS: usize = 12;
@@ -53,16 +53,25 @@ const BEGINS_CHARACTERS: usize = 12;
 /// Why a text is not a usable invitation.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum InvitationError {
-    /// `begins` is the start of the text, so that the user can recognise it.
+    /// The text lacks the prefix of an invitation.
     #[error("this is not an invitation: it begins with \"{begins}\"")]
-    NotAnInvitation { begins: String },
+    NotAnInvitation {
+        /// The start of the text, so that the user can recognise it.
+        begins: String,
+    },
+    /// The text is truncated.
     #[error("the end of this invitation is missing")]
     CutShort,
+    /// A character, the checksum or a part is invalid.
     #[error("this invitation has wrong characters in it")]
     Damaged,
     /// Its version is unknown, or all of its ways are.
     #[error("this invitation of version {version} was made by a newer program")]
-    Newer { version: u8 },
+    Newer {
+        /// The version that the invitation claims.
+        version: u8,
+    },
+    /// The text exceeds the limit for parsing or searching.
     #[error("this is longer than any invitation")]
     TooLong,
 }
@@ -70,14 +79,19 @@ pub enum InvitationError {
 /// Why an address is not allowed in an invitation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum AddressError {
+    /// There are more than [`INVITATION_WAYS_MAX`] ways, or they make the text too long.
     #[error(
-        "an invitation holds at most {INVITATION_WAYS_MAX} addresses, in {INVITATION_TEXT_MAX_BYTES} characters"
+        "an invitation holds at most {INVITATION_WAYS_MAX} addresses, \
+         in {INVITATION_TEXT_MAX_BYTES} characters"
     )]
     TooMany,
+    /// The port is 0.
     #[error("port 0 can't be dialled")]
     NoPort,
+    /// The host name is not a valid DNS name in lower case.
     #[error("a host name has letters, digits, hyphens and dots, and at most 253 of them")]
     HostName,
+    /// A market's URL is empty, longer than 255 bytes, or not printable ASCII.
     #[error("a market's address has 1 to 255 printable ASCII characters")]
     Market,
 }
@@ -85,7 +99,9 @@ pub enum AddressError {
 /// All the ways to reach a node that a text names.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Ways {
+    /// The addresses at which the node can be dialled directly.
     pub addresses: Vec<DialAddress>,
+    /// Its boxes at markets.
     pub boxes: Vec<MarketBox>,
 }
 
@@ -94,28 +110,38 @@ pub struct Ways {
 pub struct MarketBox {
     /// The market's URL. Whoever contacts it checks that it is one.
     pub market: String,
+    /// The name of the box at that market.
     pub name: [u8; 16],
 }
 
 /// Where a node can be dialled.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DialAddress {
+    /// The IP address or host name.
     pub host: Host,
+    /// The transport that listens there.
     pub transport: Transport,
+    /// The TCP or UDP port, which must not be 0.
     pub port: u16,
 }
 
+/// The host of a [`DialAddress`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Host {
+    /// An IPv4 address.
     Ip4(Ipv4Addr),
+    /// An IPv6 address.
     Ip6(Ipv6Addr),
     /// A host name in lower case, without a trailing dot.
     Dns(String),
 }
 
+/// The transport of a [`DialAddress`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Transport {
+    /// TCP.
     Tcp,
+    /// QUIC, over UDP.
     Quic,
 }
 
@@ -184,10 +210,10 @@ impl Invitation {
         let addresses = &ways.addresses;
         let is_name = |address: &DialAddress| matches!(address.host, Host::Dns(_));
         let has_only_names = !addresses.is_empty() && addresses.iter().all(is_name);
-        let fits_first = addresses.len() <= INVITATION_V1_ADDRESSES_MAX
+        let fits_version_1 = addresses.len() <= INVITATION_V1_ADDRESSES_MAX
             && !has_only_names
             && ways.boxes.is_empty();
-        let version = if fits_first { 1 } else { VERSION };
+        let version = if fits_version_1 { 1 } else { VERSION };
         let encoded = ways.encode(version)?;
         let size_bytes = 1 + 32 + 32 + 8 + encoded.len() + CHECKSUM_BYTES;
         if size_bytes > RAW_MAX_BYTES {
@@ -213,6 +239,9 @@ impl Invitation {
     }
 
     /// Parses a text that contains only an invitation. The caller checks whether it has expired.
+    ///
+    /// # Errors
+    /// [`InvitationError`] says whether the text is something else, truncated, damaged or too new.
     pub fn parse(text: &str) -> Result<Invitation, InvitationError> {
         parse(text, Invitation::from_bytes)
     }
@@ -274,8 +303,8 @@ impl Invitation {
         sha256(&[&self.raw])
     }
 
-    /// What its inviter finds it by, if it was made by [`Invitation::named`]. The name reveals
-    /// nothing of it.
+    /// The name by which its inviter looks it up, if it was made by [`Invitation::named`]. The name
+    /// reveals nothing about the invitation.
     pub fn name(&self) -> Option<[u8; 16]> {
         let secret = self.secret.expose();
         let is_named = ct_eq(&mark(secret), &secret[32 - MARK_BYTES..]);
@@ -287,10 +316,12 @@ impl Invitation {
         &self.bundle_hash
     }
 
+    /// The addresses at which the inviter can be dialled.
     pub fn addresses(&self) -> &[DialAddress] {
         &self.ways.addresses
     }
 
+    /// The inviter's boxes at markets.
     pub fn boxes(&self) -> &[MarketBox] {
         &self.ways.boxes
     }
@@ -375,24 +406,22 @@ impl From<Vec<DialAddress>> for Ways {
 }
 
 impl Ways {
+    /// Whether there is neither an address nor a box.
     pub fn is_empty(&self) -> bool {
         self.addresses.is_empty() && self.boxes.is_empty()
     }
 
     fn check(&self) -> Result<(), AddressError> {
         self.addresses.iter().try_for_each(DialAddress::check)?;
-        if self
-            .boxes
-            .iter()
-            .all(|one| is_market(one.market.as_bytes()))
-        {
-            Ok(())
-        } else {
-            Err(AddressError::Market)
+        for market_box in &self.boxes {
+            if !is_market(market_box.market.as_bytes()) {
+                return Err(AddressError::Market);
+            }
         }
+        Ok(())
     }
 
-    /// Checks them, and encodes their count and themselves for a version.
+    /// Validates the ways, and encodes them after their count, in the layout of this version.
     fn encode(&self, version: u8) -> Result<Vec<u8>, AddressError> {
         self.check()?;
         let count = self.addresses.len() + self.boxes.len();
@@ -400,30 +429,28 @@ impl Ways {
             return Err(AddressError::TooMany);
         }
 
-        let mut ways = vec![u8::try_from(count).expect("there are sixteen at most")];
-        let addresses = self.addresses.iter().map(|address| {
+        let mut encoded = vec![u8::try_from(count).expect("there are sixteen at most")];
+        for address in &self.addresses {
             let mut body = Vec::new();
             address.push(&mut body);
-            (WAY_ADDRESS, body)
-        });
-        let boxes = self
-            .boxes
-            .iter()
-            .map(|one| (WAY_BOX, [&one.name[..], one.market.as_bytes()].concat()));
-
-        for (kind, body) in addresses.chain(boxes) {
-            if version > 1 {
-                ways.push(kind);
-                ways.extend(
-                    u16::try_from(body.len())
-                        .expect("a checked way has 271 bytes at most")
-                        .to_le_bytes(),
-                );
-            }
-            ways.extend(body);
+            push_way(&mut encoded, version, WAY_ADDRESS, &body);
         }
-        Ok(ways)
+        for market_box in &self.boxes {
+            let body = [&market_box.name[..], market_box.market.as_bytes()].concat();
+            push_way(&mut encoded, version, WAY_BOX, &body);
+        }
+        Ok(encoded)
     }
+}
+
+/// Appends one way. Version 1 has only addresses, and writes neither kind nor length.
+fn push_way(encoded: &mut Vec<u8>, version: u8, kind: u8, body: &[u8]) {
+    if version > 1 {
+        let length = u16::try_from(body.len()).expect("a checked way has 271 bytes at most");
+        encoded.push(kind);
+        encoded.extend(length.to_le_bytes());
+    }
+    encoded.extend_from_slice(body);
 }
 
 /// Decodes a text that holds only a prefix and Base32, and passes its bytes to `from_bytes`.
@@ -459,6 +486,7 @@ fn beginning<const N: usize>(hash: &[u8; 32]) -> [u8; N] {
         .expect("no caller takes more than half of a hash")
 }
 
+/// The checksum that ends the secret of a named invitation.
 fn mark(secret: &[u8; 32]) -> [u8; MARK_BYTES] {
     beginning(&sha256(&[
         b"allod/pair/named/1",
@@ -536,11 +564,11 @@ impl Reader<'_, InvitationError> {
 
         let mut ways = Ways::default();
         for _ in 0..count {
-            match version {
-                1 => ways
-                    .addresses
-                    .push(self.address()?.ok_or(InvitationError::Damaged)?),
-                _ => self.way(&mut ways)?,
+            if version == 1 {
+                let address = self.address()?.ok_or(InvitationError::Damaged)?;
+                ways.addresses.push(address);
+            } else {
+                self.way(&mut ways)?;
             }
         }
 
@@ -571,14 +599,14 @@ impl Reader<'_, InvitationError> {
         };
 
         if kind == WAY_BOX {
-            let named = body
-                .rest
-                .split_first_chunk()
-                .filter(|(_, market)| is_market(market));
-            ways.boxes.extend(named.map(|(name, url)| MarketBox {
-                market: String::from_utf8_lossy(url).into(),
-                name: *name,
-            }));
+            if let Some((name, url)) = body.rest.split_first_chunk()
+                && is_market(url)
+            {
+                ways.boxes.push(MarketBox {
+                    market: String::from_utf8_lossy(url).into(),
+                    name: *name,
+                });
+            }
         } else if kind == WAY_ADDRESS
             && let Some(address) = body.address()?
         {

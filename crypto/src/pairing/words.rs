@@ -20,12 +20,16 @@ pub(super) const SAS_BYTES: usize = 6;
 /// An emoji and its names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Emoji {
+    /// The emoji itself.
     pub symbol: &'static str,
+    /// Its English name.
     pub english: &'static str,
+    /// Its French name.
     pub french: &'static str,
 }
 
-/// The code that both people compare.
+/// The short authentication string (SAS), which both people compare to rule out a man in the
+/// middle.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub struct Sas {
     emoji: [u8; EMOJI_COUNT],
@@ -34,20 +38,22 @@ pub struct Sas {
 
 impl Sas {
     pub(super) fn from_bytes(bytes: [u8; SAS_BYTES]) -> Sas {
-        let whole = bytes
+        let number = bytes
             .iter()
-            .fold(0_u64, |whole, byte| (whole << 8) | u64::from(*byte));
-        let bits = whole >> (u64::from(u8::BITS) * SAS_BYTES as u64 - u64::from(SAS_BITS));
+            .fold(0_u64, |number, byte| (number << 8) | u64::from(*byte));
+        let bits = number >> (u64::from(u8::BITS) * SAS_BYTES as u64 - u64::from(SAS_BITS));
         Sas {
             emoji: groups(bits, EMOJI_BITS),
             words: groups(bits, WORD_BITS),
         }
     }
 
+    /// The code as seven emoji.
     pub fn emoji(&self) -> [&'static Emoji; EMOJI_COUNT] {
         self.emoji.map(|index| &EMOJI[usize::from(index)])
     }
 
+    /// The code as six words.
     pub fn words(&self) -> [&'static str; WORD_COUNT] {
         self.words.map(|index| WORDS[usize::from(index)])
     }

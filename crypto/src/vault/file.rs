@@ -30,6 +30,7 @@ const SEALED_KEY_BYTES: usize = KEY_BYTES + SEAL_OVERHEAD_BYTES;
 const BUCKET_BYTES: usize = 4 + KEY_BYTES + 1 + 4 + KEY_BYTES;
 const CONTENT_BYTES: usize = KEY_BYTES + KEY_BYTES + 1 + 1 + KEY_BYTES + BUCKETS * BUCKET_BYTES;
 
+/// The parts of a vault file, still sealed.
 pub(super) struct VaultFile {
     pub(super) open_slot: OpenSlot,
     pub(super) root_slot: Vec<u8>,
@@ -46,6 +47,7 @@ pub(super) enum OpenSlot {
     },
 }
 
+/// The decrypted content of a vault file.
 pub(super) struct ReadContent {
     pub(super) root: Phrase,
     pub(super) index_key: SecretKey,
@@ -119,15 +121,15 @@ impl VaultFile {
     }
 
     pub(super) fn decode(bytes: &[u8]) -> Result<VaultFile, VaultError> {
-        let (signed, checksum) = bytes
+        let (hashed, checksum) = bytes
             .split_last_chunk::<CHECKSUM_BYTES>()
             .ok_or(VaultError::Damaged)?;
-        if sha256(&[signed]) != *checksum {
+        if sha256(&[hashed]) != *checksum {
             return Err(VaultError::Damaged);
         }
 
         let mut reader = Reader {
-            rest: signed,
+            rest: hashed,
             error: VaultError::Damaged,
         };
         if reader.array()? != *MAGIC {
@@ -158,10 +160,12 @@ pub(super) fn encode_content(vault: &Vault) -> Zeroizing<Vec<u8>> {
     for bucket in &vault.buckets {
         bytes.extend_from_slice(&bucket.generation.to_le_bytes());
         bytes.extend_from_slice(bucket.key.expose());
-        let (generation, key) = bucket
-            .previous()
-            .map_or((0, None), |(generation, key)| (generation, Some(key)));
-        push_optional_key(&mut bytes, key, &generation.to_le_bytes());
+        match bucket.previous() {
+            Some((generation, key)) => {
+                push_optional_key(&mut bytes, Some(key), &generation.to_le_bytes())
+            }
+            None => push_optional_key(&mut bytes, None, &0_u32.to_le_bytes()),
+        }
     }
     bytes
 }
@@ -188,8 +192,9 @@ pub(super) fn decode_content(bytes: &[u8]) -> Result<ReadContent, VaultError> {
     let buckets = (0..BUCKETS)
         .map(|_| reader.bucket())
         .collect::<Result<_, _>>()?;
+    reader.end()?;
 
-    reader.end().map(|()| ReadContent {
+    Ok(ReadContent {
         root,
         index_key,
         store_created,
@@ -201,8 +206,10 @@ pub(super) fn decode_content(bytes: &[u8]) -> Result<ReadContent, VaultError> {
 impl Reader<'_, VaultError> {
     fn slots_and_content(&mut self) -> Result<VaultFile, VaultError> {
         let open_slot = if self.flag()? {
-            let cost =
-                Cost::checked(self.u32()?, self.u32()?, self.u32()?).ok_or(VaultError::Damaged)?;
+            let memory_kib = self.u32()?;
+            let passes = self.u32()?;
+            let lanes = self.u32()?;
+            let cost = Cost::checked(memory_kib, passes, lanes).ok_or(VaultError::Damaged)?;
             OpenSlot::Passphrase {
                 cost,
                 salt: self.array()?,
@@ -214,7 +221,9 @@ impl Reader<'_, VaultError> {
         let root_slot = self.bytes(SEALED_KEY_BYTES)?;
         let content_bytes = self.u32()? as usize;
         let content = self.bytes(content_bytes)?;
-        self.end().map(|()| VaultFile {
+        self.end()?;
+
+        Ok(VaultFile {
             open_slot,
             root_slot,
             content,

@@ -11,6 +11,7 @@ use crate::{
     },
 };
 
+/// The parameters of Argon2id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Cost {
     pub(super) memory_kib: u32,
@@ -27,11 +28,11 @@ impl Cost {
 
     /// A cost as read from a file, unless it is out of bounds.
     pub(super) fn checked(memory_kib: u32, passes: u32, lanes: u32) -> Option<Cost> {
-        let within = memory_kib <= PASSPHRASE_MEMORY_MAX_KIB
+        let is_within_bounds = memory_kib <= PASSPHRASE_MEMORY_MAX_KIB
             && (1..=PASSPHRASE_PASSES_MAX).contains(&passes)
             && (1..=PASSPHRASE_LANES_MAX).contains(&lanes)
             && memory_kib >= 8 * lanes;
-        within.then_some(Cost {
+        is_within_bounds.then_some(Cost {
             memory_kib,
             passes,
             lanes,
@@ -63,13 +64,12 @@ impl Cost {
 /// Stored hashes do not name their cost, so it is fixed here even if that of vaults changes.
 #[must_use]
 pub fn hash_password(password: &[u8], salt: &[u8; 32]) -> Option<[u8; 32]> {
-    Cost {
+    let cost = Cost {
         memory_kib: 64 * 1024,
         passes: 3,
         lanes: 1,
-    }
-    .stretch(password, salt)
-    .map(|key| *key.expose())
+    };
+    cost.stretch(password, salt).map(|key| *key.expose())
 }
 
 /// The key that was derived from the passphrase. It is kept while the vault is open.

@@ -4,14 +4,14 @@ use std::time::Duration;
 
 pub use allod_protocol::step::command::AskDirection as AskWay;
 use allod_protocol::{
-    model::{path::Selector, purpose::Purpose, value::Type},
+    model::{path::Selector, purpose::Purpose, time::Timestamp, value::Type},
     sharing::ask_everybody::{Recipients, Round, Stage},
     step::command::{Answer, AskState, AskView, Delivery, Mode},
 };
 
 use crate::{
-    AgentAskJson, DoneJson, FieldJson, GrantedJson, Items, RecipientJson, TermsChoiceJson, Time,
-    Word, to_texts, word::AskDirectionSchema,
+    AgentAskJson, DoneJson, FieldJson, GrantedJson, Items, OrText, RecipientJson, TermsChoiceJson,
+    Time, Word, to_texts, word::AskDirectionSchema,
 };
 
 /// Shards that begin the same ask within this time are in one round. Their clocks may differ.
@@ -20,12 +20,18 @@ const BEGUN_WITHIN: Duration = Duration::from_secs(60);
 operations! {
     /// On a company's node: begins to ask each customer who has something new to answer. It goes on
     /// by itself, also after a restart. It takes an ask without its `peer`.
-    POST "/v1/ask-everybody" AskEverybody(selectors: Vec<String>, purpose: String) {
+    POST "/v1/ask-everybody" AskEverybody(
+        selectors: Vec<String>,
+        #[schema(value_type = String)]
+        purpose: OrText<Purpose>,
+    ) {
         optional: Vec<String>,
         reason: Option<String>,
         benefit: Option<String>,
-        until: Option<String>,
-        mode: Option<String>,
+        #[schema(value_type = Option<String>)]
+        until: Option<OrText<Timestamp>>,
+        #[schema(value_type = Option<String>)]
+        mode: Option<Word<Mode>>,
         terms: Option<String>,
         /// Only counts.
         dry_run: bool,
@@ -39,17 +45,20 @@ operations! {
         peer: String,
         /// What is required.
         selectors: Vec<String>,
-        purpose: String,
+        #[schema(value_type = String)]
+        purpose: OrText<Purpose>,
     ) {
         /// What is welcome.
         optional: Vec<String>,
         reason: Option<String>,
         benefit: Option<String>,
         /// RFC 3339.
-        until: Option<String>,
+        #[schema(value_type = Option<String>)]
+        until: Option<OrText<Timestamp>>,
         /// `follow` unless given, `once` or `reference`. With a computed answer it is always
         /// `once`.
-        mode: Option<String>,
+        #[schema(value_type = Option<String>)]
+        mode: Option<Word<Mode>>,
         /// The name of the company's own terms.
         terms: Option<String>,
     } -> AskedJson;
@@ -74,9 +83,11 @@ operations! {
         /// name something.
         only: Option<Vec<String>>,
         /// RFC 3339; as asked unless given.
-        until: Option<String>,
+        #[schema(value_type = Option<String>)]
+        until: Option<OrText<Timestamp>>,
         /// `follow`, `once` or `reference`; as asked unless given.
-        mode: Option<String>,
+        #[schema(value_type = Option<String>)]
+        mode: Option<Word<Mode>>,
         /// The terms to lend under; the person's default unless given.
         terms: Option<String>,
     } -> GrantedJson;
@@ -93,7 +104,13 @@ states! {
     pub enum AskDelivery { Sent = "sent", Queued = "queued" }
 
     /// The progress of asking everybody.
-    pub enum RoundState { None = "none", Counted = "counted", Running = "running", Done = "done", Stopped = "stopped" }
+    pub enum RoundState {
+        None = "none",
+        Counted = "counted",
+        Running = "running",
+        Done = "done",
+        Stopped = "stopped",
+    }
 }
 
 json_structs! {
@@ -190,6 +207,7 @@ json_structs! {
 }
 
 impl RoundJson {
+    /// A round without its start. `selectors` are the required ones and the optional ones.
     #[must_use]
     pub fn of(
         state: RoundState,
@@ -197,22 +215,14 @@ impl RoundJson {
         purpose: &Purpose,
         tally: Recipients,
     ) -> Self {
-        let Recipients {
-            asked,
-            lending,
-            waiting,
-            unable,
-        } = tally;
-        let selectors = to_texts(selectors.iter().flatten());
-        let purpose = Some(purpose.to_string());
         Self {
             state: state.into(),
-            selectors,
-            purpose,
-            asked,
-            lending,
-            waiting,
-            unable,
+            selectors: to_texts(selectors.iter().flatten()),
+            purpose: Some(purpose.to_string()),
+            asked: tally.asked,
+            lending: tally.lending,
+            waiting: tally.waiting,
+            unable: tally.unable,
             ..Self::default()
         }
     }
@@ -221,27 +231,36 @@ impl RoundJson {
     #[must_use]
     pub fn of_all(mut rounds: Vec<(u8, Self)>) -> Self {
         rounds.sort_by_key(|(_, round)| round.began);
-        let (_, mut all) = rounds.pop().unwrap_or_default();
+        let (_, mut total) = rounds.pop().unwrap_or_default();
         for (shard, round) in rounds {
-            let is_same = (&round.selectors, &round.purpose) == (&all.selectors, &all.purpose)
-                && round.began.map(|at| Time(at.0.after(BEGUN_WITHIN))) >= all.began;
-            if !is_same {
-                all.left_out.push(shard);
-                continue;
+            if round.is_part_of(&total) {
+                total.add(round);
+            } else {
+                total.left_out.push(shard);
             }
-
-            if round.state == RoundState::Running
-                || round.state == RoundState::Stopped && all.state == RoundState::Done
-            {
-                all.state = round.state;
-            }
-
-            all.asked += round.asked;
-            all.lending += round.lending;
-            all.waiting += round.waiting;
-            all.unable += round.unable;
         }
-        all
+        total
+    }
+
+    /// Whether this round of one shard belongs to the `newest` one of another.
+    fn is_part_of(&self, newest: &Self) -> bool {
+        let latest_start = self.began.map(|began| Time(began.0.after(BEGUN_WITHIN)));
+        self.selectors == newest.selectors
+            && self.purpose == newest.purpose
+            && latest_start >= newest.began
+    }
+
+    /// Adds another shard's part. A round runs while any part does, and is done only if all are.
+    fn add(&mut self, part: Self) {
+        let has_stopped_early = part.state == RoundState::Stopped && self.state == RoundState::Done;
+        if part.state == RoundState::Running || has_stopped_early {
+            self.state = part.state;
+        }
+
+        self.asked += part.asked;
+        self.lending += part.lending;
+        self.waiting += part.waiting;
+        self.unable += part.unable;
     }
 
     /// The message id and the count of each group that is not asked and not empty.
@@ -259,14 +278,14 @@ same_cases!(Stage => RoundState: Running, Done, Stopped);
 
 impl From<Round> for RoundJson {
     fn from(round: Round) -> Self {
-        let asked = round.question;
+        let question = round.question;
         let began = Some(Time(round.began));
         Self {
             began,
             ..Self::of(
                 round.stage.into(),
-                [asked.required, asked.optional],
-                &asked.purpose,
+                [question.required, question.optional],
+                &question.purpose,
                 round.tally,
             )
         }
@@ -283,18 +302,14 @@ json_structs! {
 }
 
 impl From<Answer<String>> for AskedJson {
-    fn from((ask, told): Answer<String>) -> Self {
-        let is_sent = told
-            .first()
-            .is_some_and(|told| told.state == Delivery::Delivered);
+    fn from((ask, deliveries): Answer<String>) -> Self {
+        let state = match deliveries.first() {
+            Some(delivery) if delivery.state == Delivery::Delivered => AskDelivery::Sent,
+            _ => AskDelivery::Queued,
+        };
         Self {
             ask,
-            state: if is_sent {
-                AskDelivery::Sent
-            } else {
-                AskDelivery::Queued
-            }
-            .into(),
+            state: state.into(),
         }
     }
 }

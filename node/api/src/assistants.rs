@@ -20,7 +20,8 @@ operations! {
         name: String,
         /// The words "this machine", or the company that runs its model.
         runs_at: String,
-    ) -> AgentJson, headers = &[("allod-passphrase", true, "The passphrase, as Base64 of its UTF-8")];
+    ) -> AgentJson,
+        headers = &[("allod-passphrase", true, "The passphrase, as Base64 of its UTF-8")];
 
     /// Ends all that an assistant has, and disconnects it. The list of what it read stays.
     POST "/v1/agents/{name}/remove" RemoveAgent[name] -> DoneJson;

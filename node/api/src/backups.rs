@@ -2,10 +2,13 @@
 
 use crate::{Raw, Time, Word};
 
+/// The header of a downloaded backup that says how many records are in it.
 pub const BACKUP_RECORDS_HEADER: &str = "allod-records";
+/// The header of a downloaded backup with the moment that it shows, in RFC 3339.
 pub const BACKUP_TIME_HEADER: &str = "allod-at";
 /// The days that a backup is kept by default.
 pub const BACKUP_KEEP_DAYS: u8 = 7;
+/// The most days that a backup can be kept.
 pub const BACKUP_KEEP_DAYS_MAX: u8 = 90;
 /// A backup counts as recent for this many days.
 pub const BACKUP_RECENT_DAYS: u32 = 7;
@@ -125,7 +128,7 @@ json_structs! {
 }
 
 impl MarketBackupJson {
-    /// Whether it holds the home as it is, or nothing is known that keeps it from being renewed.
+    /// Whether it holds the home as it is, or nothing is known that prevents its renewal.
     #[must_use]
     pub fn is_kept_up(&self) -> bool {
         use MarketBackupState::{Behind, Checking, Current};
@@ -135,6 +138,18 @@ impl MarketBackupJson {
     /// The id of the sentence about it, which takes the facts `market` and `kept`.
     #[must_use]
     pub fn message(&self) -> String {
-        format!("market-backup-{}", self.state.as_str().replace('_', "-"))
+        let id = match &self.state {
+            Word::Known(MarketBackupState::Off) => "market-backup-off",
+            Word::Known(MarketBackupState::Checking) => "market-backup-checking",
+            Word::Known(MarketBackupState::Current) => "market-backup-current",
+            Word::Known(MarketBackupState::Behind) => "market-backup-behind",
+            Word::Known(MarketBackupState::Failing) => "market-backup-failing",
+            Word::Known(MarketBackupState::TooLarge) => "market-backup-too-large",
+            Word::Known(MarketBackupState::Superseded) => "market-backup-superseded",
+            Word::Known(MarketBackupState::Restored) => "market-backup-restored",
+            // A newer node's word has no message here, and is shown as this id.
+            Word::Unknown(word) => return format!("market-backup-{}", word.replace('_', "-")),
+        };
+        id.to_owned()
     }
 }

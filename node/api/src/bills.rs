@@ -8,6 +8,7 @@ use jiff::civil::Date;
 
 use crate::Items;
 
+/// The kind of the records of bills and other papers.
 pub const DOCUMENT_KIND: &str = "document";
 /// The kind under which a mail's document waits while documents are lent. A loan of documents does
 /// not cover it.
@@ -28,6 +29,7 @@ pub const DOCUMENT_FIELDS: [(&str, Type); 11] = [
     ("category", Type::Text),
     ("direct_debit", Type::Boolean),
 ];
+/// What a document can be: a bill, a credit note, or something else, in this order.
 pub const DOCUMENT_CATEGORIES: [&str; 3] = ["bill", "credit_note", "other"];
 /// What stands between two accounts of one document.
 pub const ACCOUNT_SEPARATOR: &str = ", ";
@@ -199,6 +201,7 @@ json_structs! {
 }
 
 impl DocumentJson {
+    /// The id of its record, without the kind.
     pub fn id(&self) -> &str {
         self.document.rsplit('/').next().unwrap_or_default()
     }
@@ -216,18 +219,20 @@ impl DocumentJson {
         self.sender_host.as_ref().or(self.sender.as_ref())
     }
 
+    /// Whether the field of this name holds a guess.
     pub fn is_guessed(&self, name: &str) -> bool {
         self.guessed.iter().any(|guessed| guessed == name)
     }
 
     pub fn is_bill_or_credit(&self) -> bool {
-        DOCUMENT_CATEGORIES[..2].contains(&self.category.as_str())
+        matches!(self.category.as_str(), "bill" | "credit_note")
     }
 
     pub fn due_day(&self) -> Option<Date> {
         self.due.as_ref()?.parse().ok()
     }
 
+    /// Whether it is paid, by payments that the statements show.
     pub fn is_settled(&self) -> bool {
         self.state == BillState::Paid && !self.payments.is_empty()
     }

@@ -2,16 +2,24 @@
 
 use std::collections::BTreeSet;
 
-use allod_protocol::exchanges::{breach::View, rules::sort_of};
+use allod_protocol::{
+    exchanges::{breach::View, rules::sort_of},
+    model::time::Timestamp,
+};
 
-use crate::{DoneJson, Items, Time, ToldJson, to_texts};
+use crate::{DoneJson, Items, OrText, Time, ToldJson, to_texts};
 
 operations! {
     /// Tells everybody whose lent fields a breach touches, also those who have left. After an
     /// interruption, or if a shard was missing, it can be repeated.
-    POST "/v1/breaches" ReportBreach(selectors: Vec<String>, #[schema(max_length = 2048)] text: String) {
+    POST "/v1/breaches" ReportBreach(
+        selectors: Vec<String>,
+        #[schema(max_length = 2048)]
+        text: String,
+    ) {
         /// RFC 3339. Loans that ended before are not touched.
-        since: Option<String>,
+        #[schema(value_type = Option<String>)]
+        since: Option<OrText<Timestamp>>,
         dry_run: bool,
     } -> BreachToldJson;
 
@@ -49,26 +57,24 @@ json_structs! {
 }
 
 impl From<View> for BreachJson {
-    fn from(
-        View {
-            id,
-            peer,
-            breach,
-            still_lent,
-        }: View,
-    ) -> Self {
-        let sorts = breach.touched.iter().map(|(_, selector)| sort_of(selector));
-        let advice = sorts
+    fn from(view: View) -> Self {
+        let breach = view.breach;
+        let grants = breach.touched.iter().map(|(grant, _)| grant);
+        let selectors = breach.touched.iter().map(|(_, selector)| selector);
+        let advice = selectors
+            .clone()
+            .map(sort_of)
             .filter(|sort| ["bank", "identity", "others"].contains(sort))
             .chain(["messages"]);
+
         Self {
-            breach: id,
-            peer,
+            breach: view.id,
+            peer: view.peer,
             at: Time(breach.at),
             since: breach.since.and_then(Time::unless_never),
-            grants: distinct(breach.touched.iter().map(|(grant, _)| grant)),
-            selectors: distinct(breach.touched.iter().map(|(_, selector)| selector)),
-            still_lent: distinct(still_lent),
+            grants: distinct(grants),
+            selectors: distinct(selectors),
+            still_lent: distinct(view.still_lent),
             advice: distinct(advice),
             text: breach.text,
             done: breach.is_done,
@@ -78,5 +84,6 @@ impl From<View> for BreachJson {
 
 /// Each of these once, as a text, in order.
 fn distinct(items: impl IntoIterator<Item: ToString>) -> Vec<String> {
-    BTreeSet::from_iter(to_texts(items)).into_iter().collect()
+    let texts: BTreeSet<String> = to_texts(items).into_iter().collect();
+    texts.into_iter().collect()
 }

@@ -10,12 +10,17 @@ use std::{collections::BTreeMap, ops::RangeInclusive};
 
 use allod_protocol::{
     exchanges::wishes::{FollowView, WishState},
-    model::market::{Category, MarketUrl},
+    model::{
+        market::{Category, MarketUrl},
+        time::Timestamp,
+    },
 };
 use serde_json::Value;
 
 pub use self::{amount::*, switch::*};
-use crate::{ClauseJson, FieldJson, Items, Letter, Listing, Time, ToldJson, Word, to_texts};
+use crate::{
+    ClauseJson, FieldJson, Items, Letter, Listing, OrText, Time, ToldJson, Word, to_texts,
+};
 
 operations! {
     /// Our wishes, newest first. One that has ended is kept for 90 days.
@@ -25,14 +30,16 @@ operations! {
     POST "/v1/wishes" AddWish(
         /// The user's own words, which never leave.
         text: String,
-        category: String,
+        #[schema(value_type = String)]
+        category: Word<Category>,
     ) {
         /// `FR` or `FR-69`. Without it, the country of `contact/me/country`.
         area: Option<String>,
         /// The most that the user wants to pay in the first year, as an amount. It never leaves.
         max: Option<String>,
         /// Without it, the wish lasts as long as it may: 30 days.
-        until: Option<String>,
+        #[schema(value_type = Option<String>)]
+        until: Option<OrText<Timestamp>>,
         /// A set of terms. Without it, the user's usual terms.
         terms: Option<String>,
     } -> WishJson;
@@ -51,7 +58,8 @@ operations! {
     /// Nothing leaves.
     POST "/v1/wishes/{id}/switch" NoteSwitch[id] {
         /// `chosen`, `confirmed`, `done` or `dropped`.
-        stage: Option<String>,
+        #[schema(value_type = Option<String>)]
+        stage: Option<Word<SwitchStage>>,
         /// The `record` of a contract, `current` for the offer that was typed in as the current
         /// one, or `none`.
         replaces: Option<String>,
@@ -94,7 +102,8 @@ operations! {
 
     /// Shows all that would leave if an offer were chosen. The seller is not contacted.
     #[serde(transparent)]
-    POST "/v1/compared/{offer}/preview" PreviewChoice[offer](body: ChoiceRequest) -> ChoicePreviewJson;
+    POST "/v1/compared/{offer}/preview" PreviewChoice[offer](body: ChoiceRequest)
+        -> ChoicePreviewJson;
 
     /// Chooses an offer, and waits at most five seconds for the loan. The choice of a typed offer
     /// is only noted.
@@ -203,6 +212,7 @@ impl WishJson {
             .filter(|choice| choice.state != ChoiceState::Failed)
     }
 
+    /// Whether this is the offer that was chosen.
     #[must_use]
     pub fn has_chosen(&self, offer: &ComparedJson) -> bool {
         self.chosen()
@@ -396,6 +406,7 @@ json_structs! {
 }
 
 impl ComparedJson {
+    /// Whether the user typed it in.
     #[must_use]
     pub fn is_typed(&self) -> bool {
         self.via == OfferSource::Typed
@@ -434,6 +445,7 @@ json_structs! {
 }
 
 impl TariffRateJson {
+    /// The `hours` of a rate that holds in the off-peak hours which the grid sets.
     pub const METER: &str = "meter";
 
     #[must_use]
@@ -539,6 +551,7 @@ json_structs! {
 }
 
 impl ChoiceJson {
+    /// The `because` of a choice that the user cancelled.
     pub const CANCELLED: &str = "cancelled";
 
     /// Whether the user called it off, which is not shown as a failure.
@@ -558,7 +571,8 @@ json_structs! {
     pub struct FollowedJson from view: FollowView {
         peer: String,
         /// It is empty once the user no longer follows it.
-        categories: Vec<String> = to_texts(view.categories.iter().map(|category| category.as_str())),
+        categories: Vec<String> =
+            to_texts(view.categories.iter().map(|category| category.as_str())),
         /// How many of its standing offers are here.
         offers: u64 = view.offers.len() as u64,
         told?: Vec<ToldJson> = Vec::new(),

@@ -23,6 +23,7 @@ pub struct Call<A> {
 }
 
 impl<A> Call<A> {
+    /// `parts` are the values of [`Route::parts`], and `fields` is a JSON object with all others.
     pub(crate) fn new(route: &Route, parts: &[&str], fields: Value) -> Self {
         let url = url_of(route, parts, &fields);
         let has_body = !route.has_query() && route.method != "DELETE";
@@ -78,40 +79,47 @@ impl<R: Request> Request for &R {
     }
 }
 
+/// The URL of a request: its path with the parts filled in, and its query.
 fn url_of(route: &Route, parts: &[&str], fields: &Value) -> Url {
-    let parts = || route.parts.iter().zip(parts);
+    let named_parts = || route.parts.iter().copied().zip(parts.iter().copied());
+
     let mut url = Url::new("");
     for segment in route.path.split('/').skip(1) {
-        let name = segment
+        let placeholder = segment
             .strip_prefix('{')
             .and_then(|name| name.strip_suffix('}'));
-        url = url.part(
-            parts()
-                .find(|(part, _)| Some(**part) == name)
-                .map_or(segment, |(_, value)| value),
-        );
+        url = match named_parts().find(|(name, _)| Some(*name) == placeholder) {
+            Some((_, value)) => url.part(value),
+            None => url.part(segment),
+        };
     }
 
-    for (name, value) in parts().filter(|(name, _)| !route.has_segment(name)) {
-        url = url.with(name, value);
+    for (name, value) in named_parts() {
+        if !route.has_segment(name) {
+            url = url.with(name, value);
+        }
     }
-
     if route.has_query()
         && let Some(fields) = fields.as_object()
     {
         for (name, field) in fields {
-            for value in field
-                .as_array()
-                .map_or(std::slice::from_ref(field), Vec::as_slice)
-            {
-                url = url.with(
-                    name,
-                    &value
-                        .as_str()
-                        .map_or_else(|| value.to_string(), str::to_owned),
-                );
-            }
+            url = add_to_query(url, name, field);
         }
+    }
+    url
+}
+
+/// Adds a field to the query. A list becomes one parameter for each of its items.
+fn add_to_query(mut url: Url, name: &str, field: &Value) -> Url {
+    let values = match field {
+        Value::Array(items) => items.as_slice(),
+        single => std::slice::from_ref(single),
+    };
+    for value in values {
+        url = match value {
+            Value::String(text) => url.with(name, text),
+            other => url.with(name, &other.to_string()),
+        };
     }
     url
 }

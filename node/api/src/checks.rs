@@ -17,7 +17,7 @@ json_structs! {
         record: String,
         over_18: bool,
         /// `wallet` or `document`.
-        how: String,
+        how: String = check.how.as_str().to_owned(),
         issuer?: Option<String>,
         /// A day such as `2027-01-03`.
         on: String = check.on.to_string(),

@@ -100,9 +100,12 @@ impl CodeJson {
     #[must_use]
     pub fn phones_message(&self) -> Option<&'static str> {
         if self.dead_for_phones {
-            return Some("code-dead-for-phones");
+            Some("code-dead-for-phones")
+        } else if self.markets.is_empty() {
+            Some("code-no-phones")
+        } else {
+            None
         }
-        self.markets.is_empty().then_some("code-no-phones")
     }
 
     /// Where its link leads.

@@ -44,11 +44,13 @@ json_enums! {
 }
 
 impl CollectWhy {
+    /// Whether reading the file was stopped, so that it is not tried again by itself.
     #[must_use]
     pub const fn is_given_up(self) -> bool {
         !matches!(self, Self::Lent | Self::Question)
     }
 
+    /// The id of the sentence that says why the file waits.
     #[must_use]
     pub const fn message(self) -> &'static str {
         match self {

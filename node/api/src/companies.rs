@@ -6,8 +6,9 @@ use allod_formats::{
     import::mail::{Sender, key},
     payee::means::Means,
 };
+use allod_protocol::model::time::Timestamp;
 
-use crate::{CorrectionJson, ImportedJson, Items, Time, Word};
+use crate::{CorrectionJson, ImportedJson, Items, OrText, Time, Word};
 
 /// The prefix of a company's id, unless the company is only a peer. A petname cannot contain `/`.
 pub const ID_PREFIX: &str = "company/";
@@ -71,7 +72,8 @@ operations! {
         /// The company does not have these. This ends a note or a guess, but not what is proven.
         not: bool,
         /// Since when it has them, RFC 3339; now unless given.
-        since: Option<String>,
+        #[schema(value_type = Option<String>)]
+        since: Option<OrText<Timestamp>>,
     } -> CompanyJson;
 
     /// The companies that mail and payments show, and which of them are new since the last time
@@ -159,16 +161,13 @@ impl PaidJson {
         self.payments += more.payments;
         self.salaries += more.salaries;
         self.means.extend(more.means);
-        self.account_since = self
-            .account_since
-            .take()
-            .into_iter()
-            .chain(more.account_since)
-            .min();
+        let starts = [self.account_since.take(), more.account_since];
+        self.account_since = starts.into_iter().flatten().min();
         self.contract |= more.contract;
         self.widen(more.first, more.last);
     }
 
+    /// Extends the period of the payments to include these days.
     pub fn widen(&mut self, first: String, last: String) {
         self.first = first.min(self.first.clone());
         self.last = last.max(self.last.clone());
@@ -256,42 +255,29 @@ impl Who {
     #[must_use]
     pub fn for_a_contract(mut self) -> Self {
         if self.contract_email.is_some() || self.contract_address.is_some() {
-            let email = self.contract_email.clone();
-            let address = self.contract_address.clone();
-            self = Self {
-                legal_name: None,
-                email,
-                address,
-                web: None,
-                guessed: false,
-                claims: Vec::new(),
-                ..self
-            };
+            self.set_addresses(self.contract_email.clone(), self.contract_address.clone());
+            self.claims.clear();
         } else if self.legal_name.is_some() {
-            self = Self {
-                legal_name: None,
-                email: None,
-                address: None,
-                web: None,
-                guessed: false,
-                ..self
-            };
-        } else if self
-            .email
-            .take_if(|email| is_privacy_mailbox(email))
-            .is_some()
-        {
+            self.set_addresses(None, None);
+        } else if self.email.as_deref().is_some_and(is_privacy_mailbox) {
+            self.email = None;
             self.guessed = false;
         }
 
         for claim in &mut self.claims {
             claim.email.take_if(|email| is_privacy_mailbox(email));
         }
+        self.needs_country = false;
+        self
+    }
 
-        Self {
-            needs_country: false,
-            ..self
-        }
+    /// Replaces all that says where letters go, whether it was guessed or from the public list.
+    fn set_addresses(&mut self, email: Option<String>, address: Option<String>) {
+        self.email = email;
+        self.address = address;
+        self.legal_name = None;
+        self.web = None;
+        self.guessed = false;
     }
 
     /// Whether any way to send it a letter is known or guessed.
@@ -334,14 +320,15 @@ impl Who {
     /// Lists the senders that use its name, separated by commas.
     #[must_use]
     pub fn claimed_by(&self) -> String {
-        let each = self
+        let senders = self
             .claims
             .iter()
             .map(|claim| claim.email.as_deref().unwrap_or(&claim.sender));
-        each.collect::<Vec<_>>().join(", ")
+        senders.collect::<Vec<_>>().join(", ")
     }
 }
 
+/// Whether this mail address is meant for privacy requests, by its name.
 #[must_use]
 pub fn is_privacy_mailbox(email: &str) -> bool {
     let name = key(email.split('@').next().unwrap_or_default());
@@ -455,11 +442,8 @@ impl CompanyJson {
     /// Contracts come first and shops last, each by name.
     #[must_use]
     pub fn rank(&self) -> (bool, bool, String) {
-        (
-            self.shop,
-            !self.bank.as_ref().is_some_and(|paid| paid.contract),
-            key(&self.who.company),
-        )
+        let has_contract = self.bank.as_ref().is_some_and(|paid| paid.contract);
+        (self.shop, !has_contract, key(&self.who.company))
     }
 
     /// Returns the message id and count for its mails, payments and salaries. Counts of zero are

@@ -64,7 +64,8 @@ operations! {
     GET "/v1/unknown-payees" ListUnknownPayees -> UnknownPayeesJson;
 
     /// Corrects several payees at once. If one answer is refused, none is stored.
-    POST "/v1/unknown-payees" AnswerUnknownPayees(answers: Vec<UnknownAnswer>) -> Items<CorrectionJson>;
+    POST "/v1/unknown-payees" AnswerUnknownPayees(answers: Vec<UnknownAnswer>)
+        -> Items<CorrectionJson>;
 }
 
 states! {

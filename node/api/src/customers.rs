@@ -20,7 +20,8 @@ operations! {
 
     /// Records this shard's part of a file that another shard's node makes, and returns its rows.
     #[serde(transparent)]
-    POST "/v1/downloads/{id}/rows" DownloadRows[id](body: DownloadRequest) -> Items<ListedCustomerJson>;
+    POST "/v1/downloads/{id}/rows" DownloadRows[id](body: DownloadRequest)
+        -> Items<ListedCustomerJson>;
 
     /// The downloads that are not yet deleted: first those that have to be, and then the newest.
     GET "/v1/downloads" ListDownloads -> Items<DownloadJson>;
@@ -146,15 +147,19 @@ impl ListedLoanJson {
                 Selector::Field(path) => path.record == *record,
                 Selector::Column { kind, .. } => *kind == record.kind,
             };
-            let records = loan.records.iter().filter(|(record, _)| is_covered(record));
-            let fields = records
+            let covered_values = loan
+                .records
+                .iter()
+                .filter(|(record, _)| is_covered(record))
                 .flat_map(|(_, fields)| fields)
                 .filter(|(name, _)| name == selector.field());
-            values.extend(fields.take(column_max).map(|(_, value)| LentValueJson {
-                selector: selector.text(),
-                r#type: value.kind_of().into(),
-                value: allod_formats::json::to_json(value),
-            }));
+            for (_, value) in covered_values.take(column_max) {
+                values.push(LentValueJson {
+                    selector: selector.text(),
+                    r#type: value.kind_of().into(),
+                    value: allod_formats::json::to_json(value),
+                });
+            }
         }
 
         let selectors = loan.selectors.iter().map(Selector::text).collect();

@@ -20,6 +20,7 @@ pub struct Described {
 }
 
 impl Described {
+    /// The handle for the type `T`.
     #[must_use]
     pub fn of<T: ToSchema>() -> Self {
         Self {
@@ -39,14 +40,11 @@ impl Described {
     /// The type's schema, and the schemas that it refers to by name.
     #[must_use]
     pub fn schemas(&self) -> (Value, Map<String, Value>) {
-        let mut named = Vec::new();
-        (self.named)(&mut named);
-        (
-            json!((self.own)()),
-            named
-                .into_iter()
-                .map(|(name, schema)| (name, json!(schema)))
-                .collect(),
-        )
+        let mut referenced = Vec::new();
+        (self.named)(&mut referenced);
+        let referenced = referenced
+            .into_iter()
+            .map(|(name, schema)| (name, json!(schema)));
+        (json!((self.own)()), referenced.collect())
     }
 }

@@ -7,7 +7,7 @@ use allod_protocol::{
     step::command::Delivery,
 };
 
-use crate::{Items, Time, ToldJson, Word, to_texts};
+use crate::{Items, Time, ToldJson, Word, convert_all, to_texts};
 
 operations! {
     /// The devices that are linked, wait to be, or were blocked.
@@ -32,14 +32,20 @@ json_structs! {
         last_seen: Option<Time>,
         /// The loans that their holders may still read, as it last listed them. After we block it,
         /// they stay listed for 90 days.
-        loans: Vec<DeviceLoanJson> = device.loans.into_iter().map(DeviceLoanJson::of).collect(),
+        loans: Vec<DeviceLoanJson> = convert_all(device.loans),
         /// How many more loans it has.
         unlisted: u64 = device.unlisted.into(),
         /// Its details that we lack, or that it changed later than we did. Nothing is adopted by
         /// itself.
-        newer: Vec<DeviceDetailJson> = Vec::from_iter(device.newer.into_iter().map(|(theirs, ours)| {
-            DeviceDetailJson { path: theirs.path().to_string(), value: theirs.value, ours }
-        })),
+        newer: Vec<DeviceDetailJson> = device
+            .newer
+            .into_iter()
+            .map(|(detail, ours)| DeviceDetailJson {
+                path: detail.path().to_string(),
+                value: detail.value,
+                ours,
+            })
+            .collect(),
     }
 
     /// A loan that another device made. It holds no value.
@@ -103,24 +109,20 @@ impl DeviceLoanJson {
             .cloned()
             .collect()
     }
+}
 
-    fn of(
-        DeviceLoan {
-            loan,
-            is_requested,
-            is_taken_back,
-            delivery,
-        }: DeviceLoan,
-    ) -> Self {
+impl From<DeviceLoan> for DeviceLoanJson {
+    fn from(listed: DeviceLoan) -> Self {
+        let grant = listed.loan;
         Self {
-            grant: loan.grant.to_string(),
-            peer: loan.peer,
-            selectors: to_texts(loan.selectors),
-            purpose: loan.purpose.to_string(),
-            until: loan.until.map(Time),
-            requested: is_requested,
-            taken_back: is_taken_back,
-            delivery: Some(delivery.into()),
+            grant: grant.grant.to_string(),
+            peer: grant.peer,
+            selectors: to_texts(grant.selectors),
+            purpose: grant.purpose.to_string(),
+            until: grant.until.map(Time),
+            requested: listed.is_requested,
+            taken_back: listed.is_taken_back,
+            delivery: Some(listed.delivery.into()),
         }
     }
 }
@@ -129,11 +131,11 @@ impl DeviceRequestJson {
     /// The id of the sentence that says what happens next, which takes the fact `peer`.
     #[must_use]
     pub fn message(&self) -> &'static str {
-        let has_it = self
+        let is_delivered = self
             .told
             .iter()
-            .any(|told| told.state == Delivery::Delivered);
-        if has_it {
+            .any(|delivery| delivery.state == Delivery::Delivered);
+        if is_delivered {
             "devices-request-delivered"
         } else {
             "devices-request-waits"

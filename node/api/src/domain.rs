@@ -56,9 +56,9 @@ json_structs! {
 /// Formats a name with the registered domain first, so that `bank.example.thief.example` does not
 /// read as the bank's.
 fn site(name: &str) -> String {
-    match allod_formats::text::registered_domain(name).filter(|registered| *registered != name) {
-        Some(registered) => format!("{registered} ({name})"),
-        None => name.to_owned(),
+    match allod_formats::text::registered_domain(name) {
+        Some(registered) if registered != name => format!("{registered} ({name})"),
+        _ => name.to_owned(),
     }
 }
 
@@ -75,8 +75,8 @@ impl DomainJson {
         site(&self.name)
     }
 
-    /// Returns the message id for its state. An unchecked domain has none, since showing it would
-    /// make it look credible.
+    /// Returns the message id for its state. `is_today` says whether it was last checked today. An
+    /// unchecked domain has none, since showing it would make it look credible.
     pub fn message(&self, is_today: bool) -> Option<&'static str> {
         match self.state.known()? {
             DomainState::Proven if is_today => Some("domain-today"),

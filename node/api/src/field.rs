@@ -27,6 +27,7 @@ pub trait IntoField<T> {
     fn into_field(self) -> T;
 }
 
+/// Implements [`IntoField`] for each `[generics] |value: From| -> To { conversion }`.
 macro_rules! into_field {
     ($([$($generics:tt)*] |$value:ident: $from:ty| -> $to:ty $body:block)+) => {$(
         impl<$($generics)*> $crate::field::IntoField<$to> for $from {
@@ -43,8 +44,12 @@ into_field! {
     [T] |value: T| -> Option<T> { Some(value) }
     [S: AsRef<str> + ?Sized] |text: &S| -> String { text.as_ref().to_owned() }
     [S: AsRef<str> + ?Sized] |text: &S| -> Option<String> { Some(text.into_field()) }
-    [S: AsRef<str> + ?Sized] |text: Option<&S>| -> Option<String> { text.map(IntoField::into_field) }
-    [S: AsRef<str>] |texts: &[S]| -> Vec<String> { texts.iter().map(IntoField::into_field).collect() }
+    [S: AsRef<str> + ?Sized] |text: Option<&S>| -> Option<String> {
+        text.map(IntoField::into_field)
+    }
+    [S: AsRef<str>] |texts: &[S]| -> Vec<String> {
+        texts.iter().map(IntoField::into_field).collect()
+    }
     [S: AsRef<str>] |texts: &Vec<S>| -> Vec<String> { texts.as_slice().into_field() }
     [S: AsRef<str> + ?Sized] |texts: Vec<&S>| -> Vec<String> { texts.as_slice().into_field() }
     [S: AsRef<str>, const N: usize] |texts: [S; N]| -> Vec<String> { texts.as_slice().into_field() }
@@ -52,6 +57,7 @@ into_field! {
     [] |time: Timestamp| -> Time { Time(time) }
     [] |time: Option<Timestamp>| -> Option<Time> { time.and_then(Time::unless_never) }
     [T] |case: T| -> Word<T> { Word::Known(case) }
+    [T] |case: T| -> Option<Word<T>> { Some(Word::Known(case)) }
     [T] |case: Option<T>| -> Option<Word<T>> { case.map(Word::Known) }
     [] |value: Option<value::Value>| -> Value { value.as_ref().map_or(Value::Null, to_json) }
 }
@@ -86,6 +92,7 @@ pub(crate) trait Optional {
     fn is_absent(&self) -> bool;
 }
 
+/// Implements [`Optional`] for each `[generics] |field: Type| is_absent;`.
 macro_rules! optional {
     ($([$($generics:tt)*] |$field:ident: $type:ty| $is_absent:expr;)+) => {$(
         impl<$($generics)*> Optional for $type {
@@ -117,6 +124,7 @@ impl Secret {
         Self(text.to_owned())
     }
 
+    /// Moves the text into a wrapper that wipes it too.
     #[must_use]
     pub fn wiped(mut self) -> Zeroizing<String> {
         Zeroizing::new(std::mem::take(&mut self.0))

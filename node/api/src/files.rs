@@ -14,6 +14,7 @@ pub const ANSWER_FILE_KIND: &str = "answer_file";
 /// The kinds whose records name files. A waiting document becomes a document, so in this order it
 /// is seen as either.
 pub const FILE_NAMING_KINDS: [&str; 3] = [WAITING_DOCUMENT_KIND, DOCUMENT_KIND, ANSWER_FILE_KIND];
+/// The header of a downloaded file with its name, in Base64.
 pub const FILE_NAME_HEADER: &str = "allod-name";
 
 operations! {
@@ -23,7 +24,9 @@ operations! {
     /// The file that a record names in its field `original`.
     GET "/v1/files/{id}" DownloadFile[id] -> Raw,
         media_type = "application/octet-stream",
-        answer_headers = &[(FILE_NAME_HEADER, "string", "A name that is safe on a disk, in Base64")];
+        answer_headers = &[
+            (FILE_NAME_HEADER, "string", "A name that is safe on a disk, in Base64"),
+        ];
 }
 
 json_structs! {

@@ -1,14 +1,17 @@
 //! What a company's own programs call at its gateway.
 
-use allod_protocol::step::command::{Asking, PeerState};
+use allod_protocol::{
+    model::{purpose::Purpose, time::Timestamp},
+    step::command::{Asking, Mode, PeerState},
+};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use utoipa::ToSchema;
 
 use crate::{
     AgeCheckJson, AskedJson, ConfirmRequest, GivenJson, IntentsJson, InvitedJson, Items,
-    MessageJson, MessagesJson, OpenRightJson, OwnOfferJson, PairingJson, PairingState,
-    QuoteRequest, Raw, RightPartRequest, Routing::*, SellingSubject::*, Time, WaitingForJson,
+    MessageJson, MessagesJson, OpenRightJson, OrText, OwnOfferJson, PairingJson, PairingState,
+    QuoteRequest, Raw, RightPartRequest, Routing::*, SellingSubject::*, Time, WaitingForJson, Word,
     to_texts,
 };
 
@@ -41,11 +44,13 @@ operations! {
     /// Says whether the words are the same on both screens. Before there are words, `false` cancels
     /// the invitation.
     #[serde(transparent)]
-    POST "/v1/pairings/{id}/confirm" GatewayConfirm[id](body: ConfirmRequest) -> PairingJson, routing = Pairing;
+    POST "/v1/pairings/{id}/confirm" GatewayConfirm[id](body: ConfirmRequest)
+        -> PairingJson, routing = Pairing;
 
     /// Asks a customer to lend.
     #[serde(transparent)]
-    POST "/v1/people/{person}/asks" GatewayAsk[person](body: PlannedAskJson) -> AskedJson, routing = Customer;
+    POST "/v1/people/{person}/asks" GatewayAsk[person](body: PlannedAskJson)
+        -> AskedJson, routing = Customer;
 
     /// The customers in the order of their ids, also those who left. A search for a number that
     /// finds nobody while a shard is down gets 503.
@@ -73,7 +78,8 @@ operations! {
     POST "/v1/feed/done" GatewayDone(cursor: String) -> FeedConfirmedJson, routing = FeedDone;
 
     /// Counts in the format of OpenMetrics. They name no person, field or system.
-    GET "/metrics" GatewayMetrics -> Raw, media_type = "application/openmetrics-text", routing = Node;
+    GET "/metrics" GatewayMetrics
+        -> Raw, media_type = "application/openmetrics-text", routing = Node;
 
     /// All that a person lends for the key's purposes. Each field counts as used, unless the key
     /// belongs to a system. The person then reads that the company keeps it in its own database.
@@ -95,7 +101,8 @@ operations! {
     POST "/v1/people/{person}/used" GatewayUsed[person](
         /// Fields, such as `contact/me/city`.
         paths: Vec<String>,
-        purpose: String,
+        #[schema(value_type = String)]
+        purpose: OrText<Purpose>,
     ) {
         /// A few words that the person reads.
         reason: String,
@@ -124,17 +131,22 @@ operations! {
     /// Sends an invoice, a correction or a credit note, which the customer finds among their bills.
     /// Repeating it changes nothing, and another invoice with the same number gets 409.
     #[serde(transparent)]
-    POST "/v1/people/{person}/invoices" GatewaySendInvoice[person](body: allod_formats::invoice::Invoice)
-        -> GivenJson, routing = Customer;
+    POST "/v1/people/{person}/invoices" GatewaySendInvoice[person](
+        body: allod_formats::invoice::Invoice,
+    ) -> GivenJson, routing = Customer;
 
     /// The messages between the company and a person, newest first. The feed lists a person who has
     /// written.
-    GET "/v1/people/{person}/messages" GatewayListMessages[person] { limit: Option<usize>, after: Option<String> }
-        -> MessagesJson, routing = Customer;
+    GET "/v1/people/{person}/messages" GatewayListMessages[person] {
+        limit: Option<usize>,
+        after: Option<String>,
+    } -> MessagesJson, routing = Customer;
 
     /// Sends plain text to one person. Advertising needs their separate yes.
-    POST "/v1/people/{person}/messages" GatewaySendMessage[person](#[schema(max_length = 2048)] text: String)
-        -> MessageJson, routing = Customer;
+    POST "/v1/people/{person}/messages" GatewaySendMessage[person](
+        #[schema(max_length = 2048)]
+        text: String,
+    ) -> MessageJson, routing = Customer;
 
     /// The open requests by due date, each with the systems whose part it waits for. One whose
     /// asker is in doubt is left out.
@@ -143,8 +155,9 @@ operations! {
 
     /// Gives the part of the answer that the key's system owes. It replaces the earlier one.
     #[serde(transparent)]
-    PUT "/v1/people/{person}/rights/{request}" GatewayPutPart[person, request](body: RightPartRequest)
-        -> WaitingForJson, routing = Customer;
+    PUT "/v1/people/{person}/rights/{request}" GatewayPutPart[person, request](
+        body: RightPartRequest,
+    ) -> WaitingForJson, routing = Customer;
 
     /// The open wishes of customers and markets, in the order in which they came. Markets are read
     /// in the background.
@@ -163,7 +176,8 @@ operations! {
 
     /// Answers a wish with a quote, of which a company may make three.
     #[serde(transparent)]
-    POST "/v1/intents/{id}/offers" GatewayMakeQuote[id](body: QuoteRequest) -> OwnOfferJson, routing = Selling(Wish);
+    POST "/v1/intents/{id}/offers" GatewayMakeQuote[id](body: QuoteRequest)
+        -> OwnOfferJson, routing = Selling(Wish);
 
     /// The company's standing offers and quotes, newest first.
     GET "/v1/offers" GatewayListOffers { limit: Option<usize>, after: Option<String> }
@@ -202,6 +216,7 @@ json_enums! {
 }
 
 impl PersonState {
+    /// `is_paused` says that the company's restore withholds this customer's values.
     #[must_use]
     pub const fn of(state: PeerState, is_paused: bool) -> Self {
         match state {
@@ -337,17 +352,18 @@ json_structs! {
         /// What is welcome.
         #[serde(default)]
         optional: Vec<String>,
-        purpose: String,
+        purpose: OrText<Purpose> as String,
         reason: Option<String>,
         benefit: Option<String>,
         /// RFC 3339. Whoever pairs after that is not asked.
-        until: Option<String> = ask.until.and_then(allod_formats::time_text::time),
+        until: Option<OrText<Timestamp>> as Option<String> =
+            ask.until.and_then(allod_formats::time_text::time).map(OrText::Text),
         /// How long the loan is to last from the moment of asking, in seconds. With `until`, the
         /// earlier end counts.
         #[serde(default, deserialize_with = "allod_formats::json::integer")]
         lasts_s: Option<u64> = ask.lasts.map(|lasts| lasts.as_secs()),
         /// `follow` unless given, `once` or `reference`.
-        mode: Option<String> = Some(ask.mode.as_str().to_owned()),
+        mode: Option<Word<Mode>> as Option<String>,
         /// The name of the company's own terms.
         terms: Option<String>,
     }

@@ -42,25 +42,16 @@ json_structs! {
 }
 
 impl GiftJson {
+    /// A decision about a giver, with the number of records that it concerns.
     #[must_use]
-    pub fn of(
-        Decision {
-            giver,
-            peer,
-            kind,
-            accepted,
-        }: Decision,
-        records: u64,
-    ) -> Self {
-        let refused = accepted == Some(false);
-        let accepted = accepted == Some(true);
+    pub fn of(decision: Decision, records: u64) -> Self {
         Self {
-            peer,
-            id: giver.long(),
-            kind: kind.to_string(),
+            peer: decision.peer,
+            id: decision.giver.long(),
+            kind: decision.kind.to_string(),
             records,
-            accepted,
-            refused,
+            accepted: decision.accepted == Some(true),
+            refused: decision.accepted == Some(false),
             ..Self::default()
         }
     }

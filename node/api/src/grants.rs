@@ -1,8 +1,8 @@
-//! Grants: lending, taking back, and who has or used what.
+//! Grants: lending, revoking, and who has or used what.
 
 pub use allod_protocol::step::command::Direction as GrantDirection;
 use allod_protocol::{
-    model::{path::Selector, time::Timestamp},
+    model::{path::Selector, purpose::Purpose, time::Timestamp},
     sharing::usage::totals::TotalsView,
     step::command::{
         Answer, Delivery, GrantState, GrantView, GrantedView, Mode, Purge, RevokedGrant,
@@ -11,17 +11,25 @@ use allod_protocol::{
 };
 
 use crate::{
-    EntryJson, FieldJson, Items, RecipientJson, Time, ToldJson, Word, told, word::DirectionSchema,
+    EntryJson, FieldJson, Items, OrText, RecipientJson, Time, ToldJson, Word, told,
+    word::DirectionSchema,
 };
 
 operations! {
     /// Lends without being asked.
-    POST "/v1/grants" Lend(peer: String, selectors: Vec<String>, purpose: String) {
+    POST "/v1/grants" Lend(
+        peer: String,
+        selectors: Vec<String>,
+        #[schema(value_type = String)]
+        purpose: OrText<Purpose>,
+    ) {
         /// RFC 3339.
-        until: Option<String>,
+        #[schema(value_type = Option<String>)]
+        until: Option<OrText<Timestamp>>,
         /// `follow` unless given, `once` or `reference`. With a computed answer it is always
         /// `once`.
-        mode: Option<String>,
+        #[schema(value_type = Option<String>)]
+        mode: Option<Word<Mode>>,
         /// How long after our last word it may still be read, in seconds.
         #[serde(deserialize_with = "allod_formats::json::integer")]
         lease_s: Option<u64>,
@@ -72,7 +80,8 @@ operations! {
     /// How what is lent was used. It lists one peer after the other, and each page is in the order
     /// of time.
     GET "/v1/used" ListUses {
-        since: Option<String>,
+        #[schema(value_type = Option<String>)]
+        since: Option<OrText<Timestamp>>,
         peer: Option<String>,
         limit: Option<usize>,
         after: Option<String>,
@@ -98,15 +107,14 @@ states! {
 }
 
 impl CopyAccess {
+    /// How a copy that is readable until this time stands `now`.
     #[must_use]
     pub fn at(now: Timestamp, readable_until: Option<Time>) -> Self {
-        readable_until.map_or(Self::Open, |until| {
-            if until.0 <= now {
-                Self::Over
-            } else {
-                Self::Until
-            }
-        })
+        match readable_until {
+            None => Self::Open,
+            Some(until) if until.0 <= now => Self::Over,
+            Some(_) => Self::Until,
+        }
     }
 }
 
@@ -169,6 +177,7 @@ impl GrantJson {
         self.mode == Mode::Give
     }
 
+    /// Whether we are its holder.
     #[must_use]
     pub fn is_held(&self) -> bool {
         self.direction == GrantDirection::Held
@@ -267,10 +276,10 @@ json_structs! {
 
 impl From<Answer<TotalsView>> for UseTotalsJson {
     fn from((totals, _): Answer<TotalsView>) -> Self {
-        let months = totals.months.into_iter().map(|one| UseMonthJson {
-            month: format!("{:04}-{:02}", one.year, one.month),
-            count: one.count,
-            unusual: one.unusual.map(Into::into),
+        let months = totals.months.into_iter().map(|month| UseMonthJson {
+            month: format!("{:04}-{:02}", month.year, month.month),
+            count: month.count,
+            unusual: month.unusual.map(Into::into),
         });
         let tallies = totals
             .tallies
@@ -304,9 +313,9 @@ impl UseTotalsJson {
 }
 
 impl From<Answer<GrantedView>> for GrantedJson {
-    fn from((granted, who): Answer<GrantedView>) -> Self {
+    fn from((granted, deliveries): Answer<GrantedView>) -> Self {
         Self {
-            told: told(who),
+            told: told(deliveries),
             ..granted.into()
         }
     }
@@ -342,9 +351,9 @@ json_structs! {
 }
 
 impl From<Answer<RevokedView>> for RevokedJson {
-    fn from((view, who): Answer<RevokedView>) -> Self {
+    fn from((view, deliveries): Answer<RevokedView>) -> Self {
         Self {
-            told: told(who),
+            told: told(deliveries),
             ..view.into()
         }
     }

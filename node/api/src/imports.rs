@@ -55,7 +55,8 @@ operations! {
     } -> ImportedJson, is_upload = true;
 
     /// What each import brought, newest first.
-    GET "/v1/imports" ListImports { limit: Option<usize>, after: Option<String> } -> Items<ImportJson>;
+    GET "/v1/imports" ListImports { limit: Option<usize>, after: Option<String> }
+        -> Items<ImportJson>;
 
     /// Takes an import back, except what was changed since. What others have is held back until the
     /// request says `yes`.
@@ -126,7 +127,8 @@ impl ImportedJson {
     /// Adds the answer for one more file.
     pub fn add(&mut self, file: &str, more: Self) {
         let sum =
-            |one: Option<u64>, other| one.into_iter().chain(other).reduce(u64::saturating_add);
+            |left: Option<u64>, right| left.into_iter().chain(right).reduce(u64::saturating_add);
+
         self.import = self.import.take().or(more.import);
         if self.format.is_empty() {
             self.format = more.format;
@@ -140,11 +142,10 @@ impl ImportedJson {
         self.brought.extend(more.brought);
         self.held_back.extend(more.held_back);
         self.held_back_more += more.held_back_more;
-        self.skipped
-            .extend(more.skipped.into_iter().map(|one| SkippedJson {
-                file: Some(file.to_owned()),
-                ..one
-            }));
+        for mut skipped in more.skipped {
+            skipped.file = Some(file.to_owned());
+            self.skipped.push(skipped);
+        }
         self.numbered = sum(self.numbered, more.numbered);
         self.originals = sum(self.originals, more.originals);
         self.other_papers = sum(self.other_papers, more.other_papers);
@@ -211,7 +212,8 @@ json_structs! {
         import: String,
         at: Time,
         /// The names of its files.
-        files: Vec<String> = to_texts(import.sources.iter().filter_map(|source| file_name(source))),
+        files: Vec<String> =
+            to_texts(import.sources.iter().filter_map(|source| file_name(source))),
         new: u64,
         changed: u64,
         /// When it was taken back.

@@ -72,6 +72,7 @@ json_enums! {
 }
 
 impl SumPeriod {
+    /// Its name in JSON.
     #[must_use]
     pub const fn word(self) -> &'static str {
         match self {

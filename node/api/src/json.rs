@@ -21,7 +21,10 @@ macro_rules! json_structs {
         $(#[$about])*
         pub struct $name {$(
             $(#[$about_field])*
-            $(#[serde(default, skip_serializing_if = "crate::field::Optional::is_absent")] $($empty)?)?
+            $(
+                #[serde(default, skip_serializing_if = "crate::field::Optional::is_absent")]
+                $($empty)?
+            )?
             $(#[schema(value_type = $schema)])?
             pub $field: $type,
         )+}
@@ -53,7 +56,8 @@ macro_rules! from_view {
 /// refuse unknown words.
 macro_rules! json_enums {
     ($($(#[$about:meta])* pub enum $name:ident $cases:tt)+) => {$(
-        #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize, utoipa::ToSchema)]
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        #[derive(serde::Serialize, serde::Deserialize, utoipa::ToSchema)]
         #[serde(rename_all = "snake_case")]
         $(#[$about])*
         pub enum $name $cases

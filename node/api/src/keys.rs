@@ -1,8 +1,11 @@
 //! The keys of a company's gateway, and the systems that keep copies.
 
-use allod_protocol::sharing::{api_keys::ApiKey, systems::SystemView};
+use allod_protocol::{
+    model::time::Timestamp,
+    sharing::{api_keys::ApiKey, systems::SystemView},
+};
 
-use crate::{DoneJson, Items, Time, to_texts};
+use crate::{DoneJson, Items, OrText, Time, to_texts};
 
 operations! {
     /// The keys of the gateway, without their secrets, each with its last use on any shard.
@@ -18,7 +21,8 @@ operations! {
         /// The system that keeps what this key reads.
         system: Option<String>,
         /// RFC 3339.
-        until: Option<String>,
+        #[schema(value_type = Option<String>)]
+        until: Option<OrText<Timestamp>>,
     } -> AddedKeyJson;
 
     /// Ends a key, which is named by its name or the beginning of its id.

@@ -106,8 +106,26 @@ json_enums! {
 }
 
 impl Law {
+    /// Its name in JSON and in the files of `node/letters`.
     pub fn word(self) -> &'static str {
-        ["eu", "fr", "uk", "california"][self as usize]
+        match self {
+            Self::Eu => "eu",
+            Self::Fr => "fr",
+            Self::Uk => "uk",
+            Self::California => "california",
+        }
+    }
+}
+
+states! {
+    /// From which day the clock of a request by letter runs.
+    pub enum ClockStart {
+        /// The day on which the company received it.
+        Received = "received",
+        /// The day on which it was sent.
+        Sent = "sent",
+        /// That day, plus the days that the post takes.
+        Post = "post",
     }
 }
 
@@ -120,7 +138,7 @@ json_structs! {
         /// The day after which the clock runs. For a draft it is today.
         start: Day,
         /// `received`, `sent`, or `post` (sending, plus the days that the post takes).
-        counted_from: String,
+        counted_from: Word<ClockStart> as String,
         due: Day,
         /// Whether the law sets `due`, or only the letter asks for it.
         by_law: bool,

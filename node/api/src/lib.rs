@@ -4,6 +4,10 @@
 //! typed call. The node serves an [`Operation`], and the page and the command line send it as a
 //! [`Request`]. This crate does no I/O.
 //!
+//! A listing answers with [`Items`], and a refusal with [`ErrorJson`]. States are a [`Word`], and
+//! times in answers a [`Time`]. A purpose or a time in a request is an [`OrText`]. The doc comments
+//! of operations and of their types are the text of the OpenAPI document.
+//!
 //! ```
 //! use allod_api::{ListGrants, Request};
 //!
@@ -53,6 +57,7 @@ mod mail;
 mod markets;
 mod mirror;
 mod node;
+mod or_text;
 mod pairing;
 mod payments;
 mod peers;
@@ -80,7 +85,7 @@ pub use self::{
     checks::*, codes::*, collect::*, companies::*, corrections::*, customer_list::*, customers::*,
     described::*, devices::*, domain::*, error::*, field::*, files::*, gateway::*, gifts::*,
     grants::*, imports::*, insights::*, keys::*, letters::*, log::*, mail::*, markets::*,
-    mirror::*, node::*, operation::*, pairing::*, payments::*, peers::*, reach::*, recipients::*,
-    records::*, reply::*, review::*, rights::*, route::*, rules::*, selling::*, staff::*, terms::*,
-    text::*, threads::*, time::*, today::*, url::*, word::*,
+    mirror::*, node::*, operation::*, or_text::*, pairing::*, payments::*, peers::*, reach::*,
+    recipients::*, records::*, reply::*, review::*, rights::*, route::*, rules::*, selling::*,
+    staff::*, terms::*, text::*, threads::*, time::*, today::*, url::*, word::*,
 };

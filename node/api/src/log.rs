@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use allod_protocol::model::time::Timestamp;
 use serde_json::{Map, Value};
 
-use crate::{Items, Time};
+use crate::{Items, OrText, Time};
 
 operations! {
     /// All that passed, newest last. A company with more than 1,000 customers lists them one after
@@ -12,14 +13,16 @@ operations! {
     GET "/v1/log" ReadLog {
         peer: Option<String>,
         /// RFC 3339
-        since: Option<String>,
+        #[schema(value_type = Option<String>)]
+        since: Option<OrText<Timestamp>>,
         limit: Option<usize>,
         after: Option<String>,
     } -> Items<EntryJson>;
 
     /// What happened last, newest first. Keys, values and addresses that nodes exchange by
     /// themselves are left out.
-    GET "/v1/latest" ReadLatest { peer: Option<String>, skip: Option<usize>, limit: Option<usize> } -> Items<EntryJson>;
+    GET "/v1/latest" ReadLatest { peer: Option<String>, skip: Option<usize>, limit: Option<usize> }
+        -> Items<EntryJson>;
 
     /// The same, from only the last 64 KiB of what each side has written, so that no peer can make
     /// it slow.

@@ -66,19 +66,21 @@ impl MirrorJson {
     pub fn and(self, other: Self) -> Self {
         let due = self.due.saturating_add(other.due);
         let locked = self.locked.saturating_add(other.locked);
-        let rank = |part: &Self| part.state.known().map(|state| state as u8);
         let lag_s = self.lag_s.max(other.lag_s);
         let database = self.database.clone();
+
+        let severity = |part: &Self| part.state.known().map(|state| state as u8);
+        let worse = if severity(&other) > severity(&self) {
+            other
+        } else {
+            self
+        };
         Self {
             due,
             locked,
             lag_s,
             database,
-            ..if rank(&other) > rank(&self) {
-                other
-            } else {
-                self
-            }
+            ..worse
         }
     }
 }

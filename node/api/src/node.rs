@@ -15,9 +15,9 @@ operations! {
         coarse: bool,
     } -> Raw,
         media_type = "text/event-stream",
-        answer = "`id:`, `event:` and `data:`. The data is a JSON object: `event`, `at`, and `peer`, \
-            `grant`, `ask`, `id`, `selectors` and `path` where they say something. The event `missed` has a \
-            `count` of those that are no longer kept, if that is known",
+        answer = "`id:`, `event:` and `data:`. The data is a JSON object: `event`, `at`, and \
+            `peer`, `grant`, `ask`, `id`, `selectors` and `path` where they say something. The \
+            event `missed` has a `count` of those that are no longer kept, if that is known",
         headers = &[("Last-Event-ID", false, "The id of the last event that was seen")];
 
     /// The limits that others have made this node, or another shard, reach since it started.
@@ -249,8 +249,8 @@ json_structs! {
 }
 
 impl CheckJson {
-    /// Whether it names a defence that this system lacks. That passes, since nobody can mend it,
-    /// but is not well.
+    /// Whether it names a defence that this system lacks. Such a check passes, since nobody can fix
+    /// it, but is not shown as healthy.
     pub fn is_gap(&self) -> bool {
         self.id.starts_with("doctor-gap-")
     }

@@ -38,7 +38,11 @@ macro_rules! operations {
             )+)?
         }
 
-        #[allow(clippy::new_without_default, clippy::wrong_self_convention, reason = "all are built in one way")]
+        #[allow(
+            clippy::new_without_default,
+            clippy::wrong_self_convention,
+            reason = "all are built in one way"
+        )]
         impl $name {
             #[must_use]
             pub fn new(
@@ -54,7 +58,10 @@ macro_rules! operations {
 
             $($(
                 #[must_use]
-                pub fn $optional(mut self, value: impl $crate::field::IntoField<$optional_type>) -> Self {
+                pub fn $optional(
+                    mut self,
+                    value: impl $crate::field::IntoField<$optional_type>,
+                ) -> Self {
                     self.$optional = value.into_field();
                     self
                 }
@@ -73,7 +80,11 @@ macro_rules! operations {
         impl $crate::operation::Operation for $name {
             const ROUTE: $crate::route::Route = $crate::route::Route {
                 $($setting: $value,)*
-                ..$crate::route::Route::new(stringify!($method), $path, &[$($(stringify!($part)),+)?])
+                ..$crate::route::Route::new(
+                    stringify!($method),
+                    $path,
+                    &[$($(stringify!($part)),+)?],
+                )
             };
 
             fn parts_mut(&mut self) -> Vec<&mut String> {
@@ -87,6 +98,7 @@ macro_rules! operations {
 pub trait Operation:
     Request<Answer: ToSchema> + DeserializeOwned + ToSchema + Send + 'static
 {
+    /// How it is reached over HTTP.
     const ROUTE: Route;
 
     /// The fields that [`Route::parts`] names.

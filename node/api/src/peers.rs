@@ -2,14 +2,14 @@
 
 use allod_formats::time_text;
 use allod_protocol::{
-    model::value::Type,
+    model::{purpose::Purpose, value::Type},
     operations::dealings::Dealings,
     step::command::{Concern, Delivery, DoubtView, PeerState, PeerView, Unrecognised, Untold, Via},
     wire::body::NodeKind,
 };
 
 use crate::{
-    AskJson, DomainJson, DomainState, DoneJson, FieldJson, GrantJson, Items, OptionalWord,
+    AskJson, DomainJson, DomainState, DoneJson, FieldJson, GrantJson, Items, OptionalWord, OrText,
     ProposalJson, RequestJson, RestoreCheckJson, RevokedJson, Time, ToldJson, Word, convert_all,
 };
 
@@ -56,7 +56,10 @@ operations! {
 
     /// On a company's node: all that a customer lends for one purpose. It counts as one use of each
     /// field.
-    POST "/v1/peers/{name}/read" ReadLent[name](purpose: String) {
+    POST "/v1/peers/{name}/read" ReadLent[name](
+        #[schema(value_type = String)]
+        purpose: OrText<Purpose>,
+    ) {
         /// A few words for the lender, 128 bytes at most.
         reason: String,
     } -> ReadLentJson;
@@ -207,8 +210,8 @@ impl PeerJson {
         }
     }
 
-    /// Whether it may hold loans that are not listed here, and has not heard that everything was
-    /// taken back.
+    /// Whether it may hold grants that are not listed here, and has not received a revocation of
+    /// all grants.
     #[must_use]
     pub fn needs_taking_back_all(&self) -> bool {
         self.may_hold_unlisted && self.all_taken_back.is_none()

@@ -1,8 +1,8 @@
 //! Those to whom a company hands lent values, such as its carrier.
 
-use allod_protocol::step::command::Recipient;
+use allod_protocol::{model::purpose::Purpose, step::command::Recipient};
 
-use crate::{Items, ReadLentJson, Time, to_texts};
+use crate::{Items, OrText, ReadLentJson, Time, to_texts};
 
 operations! {
     /// On a company's node: those to whom it hands lent values.
@@ -14,7 +14,8 @@ operations! {
         name: String,
         /// Its website's host, such as `dpd.example`. It is never contacted.
         site: String,
-        purpose: String,
+        #[schema(value_type = String)]
+        purpose: OrText<Purpose>,
         /// The selectors that it gets, 32 at most.
         gets: Vec<String>,
     ) -> Items<OwnRecipientJson>;
@@ -45,8 +46,11 @@ json_structs! {
     #[derive(Clone)]
     pub struct RecipientJson from recipient: Recipient {
         /// It is the site if the holder chose a name without any letter, which could be invisible.
-        name: String = if recipient.name.contains(char::is_alphanumeric) { &recipient.name } else { &recipient.site }
-            .clone(),
+        name: String = if recipient.name.contains(char::is_alphanumeric) {
+            recipient.name.clone()
+        } else {
+            recipient.site.clone()
+        },
         site: String,
         selectors: Vec<String>,
         /// What the holder says it has handed over.
@@ -57,30 +61,20 @@ json_structs! {
 }
 
 impl RecipientJson {
-    /// Each recipient once, with all that these loans allow it and have handed it.
-    pub fn merged<'r>(all: impl IntoIterator<Item = &'r Self>) -> Vec<Self> {
+    /// Lists each recipient once, with all that these grants allow it and have passed to it.
+    pub fn merged<'r>(recipients: impl IntoIterator<Item = &'r Self>) -> Vec<Self> {
         let mut merged = Vec::<Self>::new();
-        for one in all {
-            let Some(known) = merged
-                .iter_mut()
-                .find(|known| known.name == one.name && known.site == one.site)
-            else {
-                merged.push(one.clone());
-                continue;
-            };
-
-            for (own, more) in [
-                (&mut known.selectors, &one.selectors),
-                (&mut known.passed, &one.passed),
-            ] {
-                let new = Vec::from_iter(
-                    more.iter()
-                        .filter(|selector| !own.contains(selector))
-                        .cloned(),
-                );
-                own.extend(new);
+        for recipient in recipients {
+            let is_same =
+                |known: &&mut Self| known.name == recipient.name && known.site == recipient.site;
+            match merged.iter_mut().find(is_same) {
+                Some(known) => {
+                    append_missing(&mut known.selectors, &recipient.selectors);
+                    append_missing(&mut known.passed, &recipient.passed);
+                    known.passed_at = known.passed_at.max(recipient.passed_at);
+                }
+                None => merged.push(recipient.clone()),
             }
-            known.passed_at = known.passed_at.max(one.passed_at);
         }
         merged
     }
@@ -101,6 +95,13 @@ impl RecipientJson {
             .cloned()
             .collect()
     }
+}
+
+/// Appends those of `more` that `selectors` does not have yet.
+fn append_missing(selectors: &mut Vec<String>, more: &[String]) {
+    let mut missing = more.to_vec();
+    missing.retain(|selector| !selectors.contains(selector));
+    selectors.append(&mut missing);
 }
 
 #[cfg(test)]

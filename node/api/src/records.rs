@@ -24,11 +24,16 @@ operations! {
     /// Writes an invoice as the record `invoice/NUMBER`, and gives it to a customer for good.
     /// Repeating it changes nothing, and another invoice with the same number is refused.
     #[serde(transparent)]
-    POST "/v1/peers/{name}/invoices" SendInvoice[name](body: allod_formats::invoice::Invoice) -> GivenJson;
+    POST "/v1/peers/{name}/invoices" SendInvoice[name](body: allod_formats::invoice::Invoice)
+        -> GivenJson;
 
     /// Writes fields, all or none.
     POST "/v1/set" SetFields(items: Vec<SetItemJson>) -> WrittenJson,
-        headers = &[("Content-Language", false, "`fr` where dates, numbers and yes are written as French people do")];
+        headers = &[(
+            "Content-Language",
+            false,
+            "`fr` where dates, numbers and yes are written as French people do",
+        )];
 
     /// Values of our own, or what a peer lends.
     GET "/v1/fields" ReadFields(
@@ -54,7 +59,8 @@ operations! {
     } -> Items<RecordJson>;
 
     /// Every version of a field.
-    GET "/v1/history" ReadHistory(path: String) { limit: Option<usize>, after: Option<String> } -> Items<FieldJson>;
+    GET "/v1/history" ReadHistory(path: String) { limit: Option<usize>, after: Option<String> }
+        -> Items<FieldJson>;
 
     /// Removes a field or a record, shreds its keys, tells followers.
     POST "/v1/remove" RemovePath(
@@ -86,7 +92,8 @@ operations! {
     GET "/v1/kinds" ListKinds -> Items<KindJson>;
 
     /// The records of one kind, newest first and then by name.
-    GET "/v1/kinds/{kind}" ListOfKind[kind] { skip: Option<usize>, limit: Option<usize> } -> Items<SortedRecordJson>;
+    GET "/v1/kinds/{kind}" ListOfKind[kind] { skip: Option<usize>, limit: Option<usize> }
+        -> Items<SortedRecordJson>;
 }
 
 json_structs! {
@@ -189,19 +196,15 @@ json_structs! {
 
 impl From<ExportedRecord> for ExportedJson {
     fn from(exported: ExportedRecord) -> Self {
-        let fields = exported.fields.iter().map(|(name, field)| {
-            let mut json = export::field_to_json(
-                &field.value,
-                field.version,
-                &known_time(field.at),
-                &field.source,
-            );
+        let mut fields = Map::new();
+        for (name, field) in &exported.fields {
+            let at = known_time(field.at);
+            let mut json = export::field_to_json(&field.value, field.version, &at, &field.source);
             if field.source.starts_with(gift::SOURCE_PREFIX) {
                 json[export::ACCEPTED] = (!exported.waiting.contains(name)).into();
             }
-            (name.to_string(), json)
-        });
-        let fields = fields.collect();
+            fields.insert(name.to_string(), json);
+        }
         Self {
             record: exported.record.to_string(),
             fields,

@@ -29,7 +29,7 @@ impl<T> Listing for Items<T> {
 impl<T> FromIterator<T> for Items<T> {
     fn from_iter<I: IntoIterator<Item = T>>(items: I) -> Self {
         Self {
-            items: Vec::from_iter(items),
+            items: items.into_iter().collect(),
             next: None,
         }
     }
@@ -79,8 +79,9 @@ json_structs! {
     }
 }
 
-pub fn told(told: Vec<DeliveryStatus>) -> Vec<ToldJson> {
-    convert_all(told)
+/// Says for each peer how far a change has come.
+pub fn told(deliveries: Vec<DeliveryStatus>) -> Vec<ToldJson> {
+    convert_all(deliveries)
 }
 
 /// A command that has nothing to say.

@@ -41,6 +41,7 @@ json_structs! {
 }
 
 impl ReviewJson {
+    /// Whether nothing waits for the review.
     #[must_use]
     pub const fn is_empty(&self) -> bool {
         let are_all_on = self.keys.is_empty() && self.logins.is_empty() && self.codes.is_empty();
@@ -50,28 +51,31 @@ impl ReviewJson {
     /// Adds what waits on other shards.
     #[must_use]
     pub fn with(mut self, shards: Vec<(u8, Self)>) -> Self {
-        for (_, mut theirs) in shards {
-            theirs.keys.retain(|key| !self.keys.contains(key));
-            theirs.codes.retain(|code| !self.codes.contains(code));
-            theirs.logins.retain(|login| !self.logins.contains(login));
-            self.logins.extend(theirs.logins);
-            self.systems = self.systems.or(theirs.systems);
-            self.keys.extend(theirs.keys);
-            self.codes.extend(theirs.codes);
-            self.mirror |= theirs.mirror;
-            self.gifts |= theirs.gifts;
-
-            self.customers =
-                self.customers
-                    .into_iter()
-                    .chain(theirs.customers)
-                    .reduce(|one, other| CustomersBackJson {
-                        restored: one.restored.max(other.restored),
-                        back: one.back.saturating_add(other.back),
-                        away: one.away.saturating_add(other.away),
-                    });
+        for (_, shard) in shards {
+            self.merge(shard);
         }
         self
+    }
+
+    fn merge(&mut self, mut other: Self) {
+        other.keys.retain(|key| !self.keys.contains(key));
+        other.codes.retain(|code| !self.codes.contains(code));
+        other.logins.retain(|login| !self.logins.contains(login));
+        self.keys.extend(other.keys);
+        self.codes.extend(other.codes);
+        self.logins.extend(other.logins);
+
+        self.systems = self.systems.take().or(other.systems);
+        self.mirror |= other.mirror;
+        self.gifts |= other.gifts;
+        self.customers = match (self.customers.take(), other.customers) {
+            (Some(own), Some(more)) => Some(CustomersBackJson {
+                restored: own.restored.max(more.restored),
+                back: own.back.saturating_add(more.back),
+                away: own.away.saturating_add(more.away),
+            }),
+            (own, more) => own.or(more),
+        };
     }
 }
 

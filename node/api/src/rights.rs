@@ -5,6 +5,7 @@ mod outcome;
 pub use allod_protocol::step::command::AskDirection as RequestDirection;
 use allod_protocol::{
     exchanges::rights::{Answered, Explanation, Right, State, Transfer, View},
+    model::time::Timestamp,
     operations::fulfil::parts::OpenRequest,
     peer::case::Case,
     step::command::Answer,
@@ -13,7 +14,7 @@ use serde_json::Value;
 
 pub use self::outcome::*;
 use crate::{
-    FieldJson, Items, LetterJson, LetterReply, Mailing, Time, ToldJson, Word, told,
+    FieldJson, Items, LetterJson, LetterReply, Mailing, OrText, Time, ToldJson, Word, told,
     word::AskDirectionSchema,
 };
 
@@ -30,7 +31,8 @@ operations! {
     GET "/v1/rights/{id}/values" ReadRightValues[id] -> Items<FieldJson>;
 
     /// The open requests to a company, each with the systems whose part it waits for.
-    GET "/v1/parts" ListOpenRights { limit: Option<usize>, after: Option<String> } -> Items<OpenRightJson>;
+    GET "/v1/parts" ListOpenRights { limit: Option<usize>, after: Option<String> }
+        -> Items<OpenRightJson>;
 
     /// Gives a system's part of the answer to a request. It replaces the earlier one.
     #[serde(transparent)]
@@ -73,7 +75,8 @@ operations! {
         /// without any keeps all own records.
         keep: Vec<String>,
         /// With `partly`: until when they are kept, as RFC 3339.
-        until: Option<String>,
+        #[schema(value_type = Option<String>)]
+        until: Option<OrText<Timestamp>>,
         /// The company did it in another way, and its node only signs the answer.
         by_hand: bool,
         /// With `done` or `partly` to `access`, `port` or `erase`: unlinked records that are about
@@ -173,31 +176,20 @@ impl RequestJson {
 }
 
 impl From<View> for RequestJson {
-    fn from(
-        View {
+    fn from(view: View) -> Self {
+        let View {
             request,
             peer,
             state,
             in_doubt,
             transfer,
             copies_remain,
-        }: View,
-    ) -> Self {
+        } = view;
         let due = Time(request.answer_due());
         let (direction, what) = if request.is_ours {
             (RequestDirection::Out, NextStep::Remind)
         } else {
             (RequestDirection::In, NextStep::Answer)
-        };
-        let explained = |Answered {
-                             at,
-                             explanation: Explanation { ground, text, told },
-                             ..
-                         }| ExplanationJson {
-            at: Time(at),
-            ground,
-            text,
-            passed_to: told,
         };
 
         Self {
@@ -219,12 +211,24 @@ impl From<View> for RequestJson {
             asked: Time(request.body.asked),
             received: request.body.received.map(Time),
             due,
-            extension: request.extension.map(explained),
-            answer: request.end.map(explained),
+            extension: request.extension.map(Into::into),
+            answer: request.end.map(Into::into),
             in_doubt,
             letter: None,
             sent: None,
             replies: None,
+        }
+    }
+}
+
+impl From<Answered> for ExplanationJson {
+    fn from(answered: Answered) -> Self {
+        let Explanation { ground, text, told } = answered.explanation;
+        Self {
+            at: Time(answered.at),
+            ground,
+            text,
+            passed_to: told,
         }
     }
 }
@@ -257,7 +261,9 @@ states! {
     }
 }
 
-same_cases!(State => RequestState: Waiting, Extended, Overdue, Answered, Partly, Refused, Withdrawn);
+same_cases!(
+    State => RequestState: Waiting, Extended, Overdue, Answered, Partly, Refused, Withdrawn
+);
 
 impl Word<RequestState> {
     /// Whether the request was refused or withdrawn.
@@ -322,6 +328,8 @@ json_structs! {
 }
 
 impl SentRequestJson {
+    /// A request that went out `via` Allod or a letter, without files or records that were left
+    /// out.
     pub fn new(request: RequestJson, via: &str, told: Vec<ToldJson>) -> Self {
         Self {
             request,
@@ -335,8 +343,8 @@ impl SentRequestJson {
 }
 
 impl From<Answer<View>> for SentRequestJson {
-    fn from((view, who): Answer<View>) -> Self {
-        Self::new(view.into(), "allod", told(who))
+    fn from((view, deliveries): Answer<View>) -> Self {
+        Self::new(view.into(), "allod", told(deliveries))
     }
 }
 
@@ -416,6 +424,7 @@ json_enums! {
 }
 
 impl RightWord {
+    /// Its name in JSON.
     pub fn word(self) -> &'static str {
         Right::from(self).as_str()
     }
@@ -433,11 +442,30 @@ impl RightWord {
         matches!(self, Self::Cancel | Self::Undo)
     }
 
+    /// The id of the message that says in a few words what is asked.
+    pub const fn subject_id(self) -> &'static str {
+        match self {
+            Self::Access => "right-access",
+            Self::Erase => "right-erase",
+            Self::Port => "right-port",
+            Self::Rectify => "right-rectify",
+            Self::Restrict => "right-restrict",
+            Self::Object => "right-object",
+            Self::Review => "right-review",
+            Self::Cancel => "right-cancel",
+            Self::Undo => "right-undo",
+        }
+    }
+
     /// The id of one of its sentences.
     pub fn message(self, family: &str) -> String {
         format!("{family}-{}", self.word())
     }
 }
 
-same_cases!(RightWord => Right: Access, Erase, Port, Rectify, Restrict, Object, Review, Cancel, Undo);
-same_cases!(Right => RightWord: Access, Erase, Port, Rectify, Restrict, Object, Review, Cancel, Undo);
+same_cases!(
+    RightWord => Right: Access, Erase, Port, Rectify, Restrict, Object, Review, Cancel, Undo
+);
+same_cases!(
+    Right => RightWord: Access, Erase, Port, Rectify, Restrict, Object, Review, Cancel, Undo
+);

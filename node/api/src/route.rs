@@ -69,19 +69,16 @@ impl Route {
         path: &'static str,
         parts: &'static [&'static str],
     ) -> Self {
-        let media_type = "application/json";
-        let answer = "Done";
-        let routing = Routing::Own;
         Self {
             method,
             path,
             parts,
             is_upload: false,
             headers: &[],
-            media_type,
-            answer,
+            media_type: "application/json",
+            answer: "Done",
             answer_headers: &[],
-            routing,
+            routing: Routing::Own,
         }
     }
 

@@ -1,6 +1,6 @@
 //! Rules that answer asks for the user, and the loans that they made.
 
-use allod_protocol::{exchanges::rules::Flags, model::path::Selector};
+use allod_protocol::exchanges::rules::Flags;
 
 use crate::{AskFlagJson, DoneJson, Items, Time, to_texts};
 
@@ -84,19 +84,20 @@ json_structs! {
 }
 
 impl AskFlagJson {
+    /// One flag for each way in which an ask goes beyond what is usual.
     #[must_use]
     pub fn of(flags: Flags) -> Vec<Self> {
-        let both = [
+        let groups = [
             ("purpose", flags.beyond_purpose),
             ("before", flags.beyond_before),
-        ]
-        .into_iter();
-        let flag = |(beyond, selectors): (&str, Vec<Selector>)| Self {
-            beyond: beyond.to_owned(),
-            selectors: to_texts(selectors),
-        };
-        both.filter(|(_, selectors)| !selectors.is_empty())
-            .map(flag)
+        ];
+        groups
+            .into_iter()
+            .filter(|(_, selectors)| !selectors.is_empty())
+            .map(|(beyond, selectors)| Self {
+                beyond: beyond.to_owned(),
+                selectors: to_texts(selectors),
+            })
             .collect()
     }
 }

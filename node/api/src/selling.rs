@@ -32,7 +32,8 @@ operations! {
     /// Answers a wish with a quote, of which a company may make three. It waits for markets for at
     /// most five seconds.
     #[serde(transparent)]
-    POST "/v1/intents/{id}/offers" MakeQuote[id](body: QuoteRequest) -> OwnOfferJson, routing = Selling(Wish);
+    POST "/v1/intents/{id}/offers" MakeQuote[id](body: QuoteRequest)
+        -> OwnOfferJson, routing = Selling(Wish);
 
     /// Our standing offers and quotes, newest first. One that has ended stays for a week, or a year
     /// if it was chosen.

@@ -21,7 +21,8 @@ operations! {
     POST "/v1/staff" AddLogin(
         name: String,
         /// `owner`, `serve` or `view`.
-        role: String,
+        #[schema(value_type = String)]
+        role: Word<Role>,
     ) -> AddedLoginJson;
 
     /// Ends a login at once, on all shards.
@@ -145,14 +146,13 @@ json_structs! {
 }
 
 impl From<LineView> for AuditJson {
-    fn from(
-        LineView {
+    fn from(view: LineView) -> Self {
+        let LineView {
             cursor,
             actor,
             customer,
             line,
-        }: LineView,
-    ) -> Self {
+        } = view;
         let (person, name) = customer.map(|(id, name)| (id.long(), name)).unzip();
         Self {
             line: cursor,

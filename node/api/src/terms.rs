@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use allod_formats::{lang::Lang, text::plain};
 pub use allod_protocol::sharing::terms::clauses::KeptBy as Enforcement;
 use allod_protocol::{
+    model::{purpose::Purpose, time::Timestamp},
     sharing::{
         grant::hex,
         terms::{
@@ -20,7 +21,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use utoipa::ToSchema;
 
-use crate::{AskWay, Items, Letter, Time, ToldJson, Word, convert_all};
+use crate::{AskWay, Items, Letter, OrText, Time, ToldJson, Word, convert_all};
 
 operations! {
     /// The ready sets of terms, and our own.
@@ -56,7 +57,8 @@ operations! {
     /// Signs a set of terms and sends it to a company.
     POST "/v1/proposals" ProposeTerms(who: String, terms: String) {
         /// RFC 3339. No loan begins under the agreement after it.
-        until: Option<String>,
+        #[schema(value_type = Option<String>)]
+        until: Option<OrText<Timestamp>>,
     } -> ProposalJson;
 
     /// Proposals, oldest first, of all shards.
@@ -79,7 +81,10 @@ operations! {
 
     /// The terms that a loan to this peer would go under, if it did not ask for it. Nothing is
     /// proposed.
-    GET "/v1/peers/{name}/terms" ShowLoanTerms[name](purpose: String) -> TermsChoiceJson;
+    GET "/v1/peers/{name}/terms" ShowLoanTerms[name](
+        #[schema(value_type = String)]
+        purpose: OrText<Purpose>,
+    ) -> TermsChoiceJson;
 
     /// What both sides signed, oldest first.
     GET "/v1/agreements" ListAgreements {
@@ -136,21 +141,15 @@ json_structs! {
 }
 
 impl TermsJson {
+    /// A set of terms under its title `name`.
     #[must_use]
-    pub fn new(
-        name: String,
-        Listed {
-            set,
-            default_for,
-            is_accepted,
-        }: Listed,
-    ) -> Self {
+    pub fn new(name: String, listed: Listed) -> Self {
         Self {
-            terms: set.name,
+            terms: listed.set.name,
             name,
-            clauses: convert_all(&set.clauses),
-            default_for,
-            accepted: is_accepted,
+            clauses: convert_all(&listed.set.clauses),
+            default_for: listed.default_for,
+            accepted: listed.is_accepted,
         }
     }
 }
@@ -187,45 +186,49 @@ impl ProposalJson {
     /// The message id for its state.
     #[must_use]
     pub fn standing(&self) -> String {
-        match self.state.known() {
-            Some(TermsState::Proposed | TermsState::Countered) if self.ended => {
-                "terms-is-lapsed".to_owned()
-            }
-            Some(TermsState::Accepted) => if self.ended {
-                "terms-is-ended"
-            } else {
-                "terms-is-accepted"
-            }
-            .to_owned(),
-            _ => format!("terms-is-{}-{}", self.state, self.direction),
-        }
+        use TermsState::{Accepted, Countered, Declined, Proposed};
+
+        let id = match (self.state.known(), self.direction.known()) {
+            (Some(Proposed | Countered), _) if self.ended => "terms-is-lapsed",
+            (Some(Accepted), _) if self.ended => "terms-is-ended",
+            (Some(Accepted), _) => "terms-is-accepted",
+            (Some(Proposed), Some(AskWay::Out)) => "terms-is-proposed-out",
+            (Some(Proposed), Some(AskWay::In)) => "terms-is-proposed-in",
+            (Some(Countered), Some(AskWay::Out)) => "terms-is-countered-out",
+            (Some(Countered), Some(AskWay::In)) => "terms-is-countered-in",
+            (Some(Declined), Some(AskWay::Out)) => "terms-is-declined-out",
+            (Some(Declined), Some(AskWay::In)) => "terms-is-declined-in",
+            // A newer node's word has no message here, and is shown as this id.
+            _ => return format!("terms-is-{}-{}", self.state, self.direction),
+        };
+        id.to_owned()
     }
 }
 
 impl From<View> for ProposalJson {
-    fn from(
-        View {
+    fn from(view: View) -> Self {
+        let View {
             proposal,
             peer,
             has_ended,
             ..
-        }: View,
-    ) -> Self {
+        } = view;
         let body = &proposal.body;
         let answers = if proposal.is_our_turn() && !has_ended {
             body.next_verbs()
         } else {
             &[]
         };
+        let direction = if proposal.is_ours {
+            AskWay::Out
+        } else {
+            AskWay::In
+        };
+
         Self {
             proposal: proposal.shown.long(),
             who: peer,
-            direction: if proposal.is_ours {
-                AskWay::Out
-            } else {
-                AskWay::In
-            }
-            .into(),
+            direction: direction.into(),
             state: TermsState::from(body.state()).into(),
             agreement: proposal.agreement.map(|hash| AgreementId::of(&hash).long()),
             hash: proposal.agreement.map(|hash| hex(&hash)),
@@ -263,15 +266,20 @@ json_structs! {
 
 impl From<View> for AgreementJson {
     fn from(view: View) -> Self {
+        // The sides take turns, beginning with the person. Each side's last step has the signature
+        // that counts.
         let steps = &view.proposal.body.steps;
-        let persons = &steps[if steps.len() == 3 { 2 } else { 0 }];
-        let companys = &steps[if steps.len() == 4 { 3 } else { 1 }];
-        let both = if view.proposal.is_ours {
-            [persons, companys]
+        let person_step = &steps[if steps.len() == 3 { 2 } else { 0 }];
+        let company_step = &steps[if steps.len() == 4 { 3 } else { 1 }];
+        let (own_step, peer_step) = if view.proposal.is_ours {
+            (person_step, company_step)
         } else {
-            [companys, persons]
+            (company_step, person_step)
         };
-        let [mine, theirs] = both.map(|step| data_encoding::BASE64.encode(&step.signature));
+        let signed = AgreementSignaturesJson {
+            mine: data_encoding::BASE64.encode(&own_step.signature),
+            theirs: data_encoding::BASE64.encode(&peer_step.signature),
+        };
         let name = view.name.clone();
 
         let ProposalJson {
@@ -293,7 +301,7 @@ impl From<View> for AgreementJson {
             since: at,
             until,
             ended,
-            signed: AgreementSignaturesJson { mine, theirs },
+            signed,
         }
     }
 }
@@ -327,33 +335,39 @@ impl TermsChoiceJson {
     /// The message id for its state.
     #[must_use]
     pub fn standing(&self) -> String {
-        format!("terms-under-{}", self.state.as_str().replace('_', "-"))
+        let id = match &self.state {
+            Word::Known(TermsState::Proposed) => "terms-under-proposed",
+            Word::Known(TermsState::Countered) => "terms-under-countered",
+            Word::Known(TermsState::Accepted) => "terms-under-accepted",
+            Word::Known(TermsState::Declined) => "terms-under-declined",
+            Word::Known(TermsState::BuiltIn) => "terms-under-built-in",
+            Word::Known(TermsState::Unsent) => "terms-under-unsent",
+            Word::Known(TermsState::Announced) => "terms-under-announced",
+            Word::Known(TermsState::Differs) => "terms-under-differs",
+            Word::Known(TermsState::CannotSign) => "terms-under-cannot-sign",
+            // A newer node's word has no message here, and is shown as this id.
+            Word::Unknown(word) => return format!("terms-under-{}", word.replace('_', "-")),
+        };
+        id.to_owned()
     }
 }
 
 impl From<Choice> for TermsChoiceJson {
-    fn from(
-        Choice {
-            mine,
-            theirs,
-            standing,
-        }: Choice,
-    ) -> Self {
-        let state = match standing {
-            Standing::Proposed(one) => {
-                let state = one.body.state();
-                let text = &one.body.text().clauses;
-                let mine = if state == State::Countered {
-                    &one.body.first.clauses
+    fn from(choice: Choice) -> Self {
+        let state = match choice.standing {
+            Standing::Proposed(proposal) => {
+                let state = proposal.body.state();
+                let current = &proposal.body.text().clauses;
+                let own = if state == State::Countered {
+                    &proposal.body.first.clauses
                 } else {
-                    text
+                    current
                 };
-                let proposal = Some(one.shown.long());
                 return Self {
                     state: TermsState::from(state).into(),
-                    proposal,
-                    clauses: convert_all(mine),
-                    changes: changes(mine, text),
+                    proposal: Some(proposal.shown.long()),
+                    clauses: convert_all(own),
+                    changes: changes(own, current),
                 };
             }
             Standing::BuiltIn => TermsState::BuiltIn,
@@ -365,14 +379,15 @@ impl From<Choice> for TermsChoiceJson {
             Standing::CannotSign => TermsState::CannotSign,
         };
 
-        let changes = theirs
-            .map(|theirs| changes(&mine.clauses, &theirs))
-            .unwrap_or_default();
+        let own = &choice.mine.clauses;
         Self {
             state: state.into(),
             proposal: None,
-            clauses: convert_all(&mine.clauses),
-            changes,
+            clauses: convert_all(own),
+            changes: match &choice.theirs {
+                Some(company_clauses) => changes(own, company_clauses),
+                None => Vec::new(),
+            },
         }
     }
 }
@@ -411,18 +426,18 @@ impl ClauseJson {
     /// are signed and they may differ.
     #[must_use]
     pub fn said(&self, lang: Lang) -> String {
-        let others = self
-            .sentences
-            .iter()
-            .filter(|(tag, _)| self.is_own() && *tag != lang.as_str());
-        let all = self
-            .sentences
-            .get(lang.as_str())
-            .into_iter()
-            .chain(others.map(|(_, sentence)| sentence));
-        all.map(|sentence| plain(sentence))
-            .collect::<Vec<_>>()
-            .join(" / ")
+        let mut sentences = Vec::new();
+        if let Some(sentence) = self.sentences.get(lang.as_str()) {
+            sentences.push(plain(sentence));
+        }
+        if self.is_own() {
+            for (tag, sentence) in &self.sentences {
+                if tag != lang.as_str() {
+                    sentences.push(plain(sentence));
+                }
+            }
+        }
+        sentences.join(" / ")
     }
 }
 
@@ -453,19 +468,19 @@ pub fn needs_letter(refusal: &str) -> bool {
 /// The name of the files of a letter to a company, such as `terms-acme`.
 #[must_use]
 pub fn company_letter_stem(subject: &str, who: &str) -> String {
-    format!(
-        "{subject}-{}",
-        who.to_lowercase()
-            .replace(|letter: char| !letter.is_ascii_alphanumeric(), "-")
-    )
+    let company = who
+        .to_lowercase()
+        .replace(|letter: char| !letter.is_ascii_alphanumeric(), "-");
+    format!("{subject}-{company}")
 }
 
-fn changes(persons: &[Clause], companys: &[Clause]) -> Vec<TermsChangeJson> {
-    let pairs = clauses::difference(persons, companys).into_iter();
-    pairs
-        .map(|pair| TermsChangeJson {
-            person: pair.0.map(Into::into),
-            company: pair.1.map(Into::into),
+/// The points on which the person's and the company's clauses differ.
+fn changes(person: &[Clause], company: &[Clause]) -> Vec<TermsChangeJson> {
+    clauses::difference(person, company)
+        .into_iter()
+        .map(|(person, company)| TermsChangeJson {
+            person: person.map(Into::into),
+            company: company.map(Into::into),
         })
         .collect()
 }
@@ -473,6 +488,7 @@ fn changes(persons: &[Clause], companys: &[Clause]) -> Vec<TermsChangeJson> {
 same_cases!(State => TermsState: Proposed, Countered, Accepted, Declined);
 same_cases!(OpenProposalState => State: Proposed, Countered);
 
+/// The answer that a verb stands for. The first proposal is none.
 fn answer_word(verb: Verb) -> Option<Word<TermsAnswerWord>> {
     Some(Word::Known(match verb {
         Verb::Proffer => return None,

@@ -3,7 +3,7 @@
 use allod_protocol::model::time::Timestamp;
 use serde_json::Value;
 
-use crate::{Time, Word, Words};
+use crate::{OrText, Time, Word, Words};
 
 /// A text in an answer. A missing one reads as empty.
 pub trait Text {
@@ -60,6 +60,15 @@ impl MaybeTime for Time {
 impl MaybeTime for Option<Time> {
     fn timestamp(&self) -> Option<Timestamp> {
         self.and_then(Time::known)
+    }
+}
+
+impl MaybeTime for Option<OrText<Timestamp>> {
+    fn timestamp(&self) -> Option<Timestamp> {
+        match self.as_ref()? {
+            OrText::Value(time) => Some(*time),
+            OrText::Text(text) => text.timestamp(),
+        }
     }
 }
 

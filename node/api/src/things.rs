@@ -1,55 +1,93 @@
-//! Names for what a company can hold, which is a known thing, a path, or the person's own words.
+//! The categories of personal data that a company can hold, such as an address.
+//!
+//! What a company holds is written as a category, as a path, or in the person's own words.
 
 use allod_formats::import::mail::key;
 
-/// Each known thing, its synonyms, and the fields of `contact/me` that it consists of.
-const KNOWN: [(&str, &str, &str); 6] = [
-    ("name", "nom", "name given_name family_name"),
-    (
-        "email",
-        "mail courriel emailaddress adresseemail adressemail",
-        "email",
-    ),
-    (
-        "phone",
-        "telephone tel phonenumber numerodetelephone",
-        "phone",
-    ),
-    (
-        "address",
-        "adresse postaladdress adressepostale",
-        "street address_extra post_office_box postcode city",
-    ),
-    ("birthday", "dateofbirth datedenaissance", "birthday"),
-    ("bank_account", "iban rib comptebancaire", "iban"),
+struct Category {
+    name: &'static str,
+    /// Other words for it in English and French, as [`key`] writes them.
+    synonyms: &'static [&'static str],
+    /// The fields of `contact/me` that it consists of.
+    fields: &'static [&'static str],
+}
+
+const KNOWN: [Category; 6] = [
+    Category {
+        name: "name",
+        synonyms: &["nom"],
+        fields: &["name", "given_name", "family_name"],
+    },
+    Category {
+        name: "email",
+        synonyms: &[
+            "mail",
+            "courriel",
+            "emailaddress",
+            "adresseemail",
+            "adressemail",
+        ],
+        fields: &["email"],
+    },
+    Category {
+        name: "phone",
+        synonyms: &["telephone", "tel", "phonenumber", "numerodetelephone"],
+        fields: &["phone"],
+    },
+    Category {
+        name: "address",
+        synonyms: &["adresse", "postaladdress", "adressepostale"],
+        fields: &[
+            "street",
+            "address_extra",
+            "post_office_box",
+            "postcode",
+            "city",
+        ],
+    },
+    Category {
+        name: "birthday",
+        synonyms: &["dateofbirth", "datedenaissance"],
+        fields: &["birthday"],
+    },
+    Category {
+        name: "bank_account",
+        synonyms: &["iban", "rib", "comptebancaire"],
+        fields: &["iban"],
+    },
 ];
 
-/// The known things.
+/// The names of the categories.
 pub fn known() -> impl Iterator<Item = &'static str> {
-    KNOWN.iter().map(|known| known.0)
+    KNOWN.iter().map(|category| category.name)
 }
 
-/// The known thing that these words or this path stand for, or else the text itself.
+/// The category that these words or this path stand for, or else the text itself.
 #[must_use]
-pub fn thing(what: &str) -> &str {
-    let has = |list: &str, word: &str| list.split(' ').any(|known| known == word);
-    let found = match what.split('/').collect::<Vec<_>>()[..] {
-        ["contact", "me", field] | ["address", _, field] | ["account", _, field @ "iban"] => {
-            KNOWN.iter().find(|known| has(known.2, field))
-        }
+pub fn thing(text: &str) -> &str {
+    let found = match text.split('/').collect::<Vec<_>>()[..] {
+        ["contact", "me", field] | ["address", _, field] | ["account", _, field @ "iban"] => KNOWN
+            .iter()
+            .find(|category| category.fields.contains(&field)),
         _ => {
-            let words = what
-                .split_once(' ')
-                .filter(|(first, _)| has("my mon ma", &key(first)));
-            let word = key(words.map_or(what, |(_, rest)| rest));
-            KNOWN
-                .iter()
-                .find(|known| key(known.0) == word || has(known.1, &word))
+            let word = key(without_possessive(text));
+            KNOWN.iter().find(|category| {
+                key(category.name) == word || category.synonyms.contains(&word.as_str())
+            })
         }
     };
-    found.map_or(what, |known| known.0)
+    found.map_or(text, |category| category.name)
 }
 
+/// Turns "my address" into "address".
+fn without_possessive(text: &str) -> &str {
+    match text.split_once(' ') {
+        Some((first, rest)) if ["my", "mon", "ma"].contains(&key(first).as_str()) => rest,
+        _ => text,
+    }
+}
+
+/// Whether the text is a selector, and not a category or the person's own words.
 #[must_use]
 pub fn is_path(what: &str) -> bool {
     what.parse::<allod_protocol::model::path::Selector>()

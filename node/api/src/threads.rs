@@ -14,11 +14,13 @@ operations! {
     } -> Items<ThreadJson>;
 
     /// The messages of one relationship, newest first.
-    GET "/v1/peers/{name}/messages" ShowThread[name] { limit: Option<usize>, after: Option<String> } -> MessagesJson;
+    GET "/v1/peers/{name}/messages" ShowThread[name] { limit: Option<usize>, after: Option<String> }
+        -> MessagesJson;
 
     /// Sends plain text to one peer. It waits for a peer that is offline. Each call that succeeds
     /// sends another.
-    POST "/v1/peers/{name}/messages" SendMessage[name](#[schema(max_length = 2048)] text: String) -> MessageJson;
+    POST "/v1/peers/{name}/messages" SendMessage[name](#[schema(max_length = 2048)] text: String)
+        -> MessageJson;
 
     /// Says that a thread needs no answer. The peer is not told.
     POST "/v1/peers/{name}/messages/done" SettleThread[name] -> DoneJson;

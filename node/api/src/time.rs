@@ -47,11 +47,11 @@ impl<'de> Deserialize<'de> for Time {
         if text.is_empty() {
             return Ok(Self(Timestamp::NEVER));
         }
+
         let moment =
             Moment::parse(&text).ok_or_else(|| D::Error::custom("expected a time in RFC 3339"))?;
-        Ok(Self(Timestamp::from_millis(
-            u64::try_from(moment.as_micros() / 1_000).unwrap_or(0),
-        )))
+        let millis = u64::try_from(moment.as_micros() / 1_000).unwrap_or(0);
+        Ok(Self(Timestamp::from_millis(millis)))
     }
 }
 

@@ -28,17 +28,17 @@ impl Url {
 
     /// Appends a path segment, and escapes it.
     #[must_use]
-    pub fn part(mut self, part: &str) -> Self {
+    pub fn part(mut self, segment: &str) -> Self {
         self.0.push('/');
-        self.0.extend(utf8_percent_encode(part, ESCAPED));
+        self.0.extend(utf8_percent_encode(segment, ESCAPED));
         self
     }
 
     /// Appends a path segment that needs no escaping.
     #[must_use]
-    pub fn word(mut self, word: &'static str) -> Self {
+    pub fn word(mut self, segment: &'static str) -> Self {
         self.0.push('/');
-        self.0.push_str(word);
+        self.0.push_str(segment);
         self
     }
 

@@ -1,4 +1,4 @@
-//! A state in an answer.
+//! Enums that JSON writes as strings, and that tolerate the strings of a newer release.
 
 use std::{fmt, str::FromStr};
 
@@ -10,19 +10,22 @@ use utoipa::{
     openapi::{Object, RefOr, Schema, schema},
 };
 
-/// One case of an enum, which JSON has as its word.
+/// A variant of the enum `T`, which JSON writes as a string.
 ///
-/// A command or a shard may be older than the node that answers, so it can meet a word that it does
-/// not know. Its field takes `#[schema(value_type = String)]`.
+/// The command line or a shard may be older than the node that answers, so it can meet a string
+/// that it does not know. A field of this type needs `#[schema(value_type = String)]`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Word<T> {
     Known(T),
     Unknown(String),
 }
 
-/// An enum whose cases each have a word.
+/// An enum whose variants each have a string form.
 pub trait Words: Copy + PartialEq {
+    /// The string form of this variant.
     fn word(self) -> &'static str;
+
+    /// The variant that has this string form.
     fn of_word(word: &str) -> Option<Self>;
 }
 
@@ -38,10 +41,18 @@ impl<T: Copy + PartialEq + Into<&'static str> + FromStr> Words for T {
 
 /// Declares enums with the derives that [`Word`] needs.
 macro_rules! states {
-    ($($(#[$about:meta])* pub enum $name:ident { $($(#[$doc:meta])* $case:ident = $word:literal),+ $(,)? })+) => {$(
-        #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, strum::EnumIter, strum::EnumString, strum::IntoStaticStr)]
+    ($(
+        $(#[$about:meta])*
+        pub enum $name:ident {
+            $($(#[$doc:meta])* $case:ident = $word:literal),+ $(,)?
+        }
+    )+) => {$(
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+        #[derive(strum::EnumIter, strum::EnumString, strum::IntoStaticStr)]
         $(#[$about])*
-        pub enum $name { $($(#[$doc])* #[strum(serialize = $word)] $case,)+ }
+        pub enum $name {
+            $($(#[$doc])* #[strum(serialize = $word)] $case,)+
+        }
 
         impl $name {
             /// The word on the command line and in JSON.
@@ -70,20 +81,32 @@ macro_rules! word_schemas {
         impl PartialSchema for $name {
             fn schema() -> RefOr<Schema> {
                 let words = <$words>::iter().map(Words::word);
-                Object::builder().schema_type(schema::Type::String).enum_values(Some(words)).into()
+                Object::builder()
+                    .schema_type(schema::Type::String)
+                    .enum_values(Some(words))
+                    .into()
             }
         }
     )+};
 }
 
-word_schemas!(AskDirectionSchema: AskDirection, DirectionSchema: Direction, PairingStageSchema: PairingStage);
+word_schemas!(
+    AskDirectionSchema: AskDirection,
+    DirectionSchema: Direction,
+    PairingStageSchema: PairingStage
+);
 
 impl<T: Words> Word<T> {
+    /// Parses a string. One that names no variant is retained as [`Word::Unknown`].
     #[must_use]
     pub fn parse(word: &str) -> Self {
-        T::of_word(word).map_or_else(|| Self::Unknown(word.to_owned()), Self::Known)
+        match T::of_word(word) {
+            Some(case) => Self::Known(case),
+            None => Self::Unknown(word.to_owned()),
+        }
     }
 
+    /// The variant, or `None` if this release does not know it.
     #[must_use]
     pub fn known(&self) -> Option<T> {
         if let Self::Known(case) = self {
@@ -104,6 +127,7 @@ impl<T: Words> Word<T> {
 
 /// Compares a word that may be absent.
 pub trait OptionalWord<T> {
+    /// Whether it is present and equal to `case`.
     fn is(&self, case: T) -> bool;
 }
 

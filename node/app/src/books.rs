@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use allod_core::finance::Books;
+use allod_finance::Books;
 
 use crate::{
     index::{self, with_index},
@@ -10,31 +10,32 @@ use crate::{
     server::{Api, Reply, internal},
 };
 
-/// Held while books are made, so that only one set is made at a time.
+/// Held while the books are built, so that only one set is built at a time.
 #[derive(Default)]
 struct Bookkeeping(tokio::sync::Mutex<()>);
 
-/// The books as of now. Searches and lists go on while they are made.
+/// Returns the books as of now. Searches and listings go on while they are built.
 pub async fn books(api: &Api) -> Reply<Arc<Books>> {
-    let made = api.to_its_end(|api| async move {
-        let bookkeeping = api.kept::<Bookkeeping>();
-        let _turn = bookkeeping.0.lock().await;
-        let lazy = with_index(&api, |index| index.lazy_books()).await?;
-        if let Some(books) = lazy.made() {
-            return Ok(books);
-        }
+    api.to_its_end(build_unless_cached).await
+}
 
-        let made = api.system().blocking(move || {
-            // Making the books is the peak of the node's memory, so what reading has freed is given
-            // back first.
-            give_back_memory();
-            let books = lazy.get();
-            give_back_memory();
-            Ok(books)
-        });
-        made.await.map_err(|_| internal("books"))
+async fn build_unless_cached(api: Api) -> Reply<Arc<Books>> {
+    let lock = api.kept::<Bookkeeping>();
+    let _guard = lock.0.lock().await;
+    let lazy_books = with_index(&api, |index| index.lazy_books()).await?;
+    if let Some(books) = lazy_books.made() {
+        return Ok(books);
+    }
+
+    let building = api.system().blocking(move || {
+        // Building the books is the peak of the node's memory, so what reading has freed is
+        // released first.
+        give_back_memory();
+        let books = lazy_books.get();
+        give_back_memory();
+        Ok(books)
     });
-    made.await
+    building.await.map_err(|_| internal("books"))
 }
 
 /// Brings the index and the books up to date ahead of their next use. A locked node has neither.
@@ -46,8 +47,8 @@ pub async fn prepare(api: Api) {
 
 /// Wipes the index. It waits for books that are being made, since those hold a part of it.
 pub async fn forget(api: &Api) {
-    let bookkeeping = api.kept::<Bookkeeping>();
-    let _turn = bookkeeping.0.lock().await;
+    let lock = api.kept::<Bookkeeping>();
+    let _guard = lock.0.lock().await;
     index::wipe(api).await;
 }
 

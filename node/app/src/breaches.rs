@@ -20,39 +20,41 @@ pub fn routes() -> Routes {
     )
 }
 
-async fn report_breach(api: Api, others: Others, new: ReportBreach) -> Reply<BreachToldJson> {
-    let (own, theirs) =
-        futures::future::join(tell(&api, new), others.repeat::<BreachToldJson>()).await;
-    let mut all = own?;
-    for (_, BreachToldJson { told, untold }) in theirs {
-        all.told.extend(told);
-        all.untold.extend(untold);
+/// Handles `POST /v1/breaches`.
+async fn report_breach(api: Api, others: Others, request: ReportBreach) -> Reply<BreachToldJson> {
+    let (own, other_shards) =
+        futures::future::join(tell(&api, request), others.repeat::<BreachToldJson>()).await;
+    let mut total = own?;
+    for (_, BreachToldJson { told, untold }) in other_shards {
+        total.told.extend(told);
+        total.untold.extend(untold);
     }
-    Ok(all)
+    Ok(total)
 }
 
-async fn tell(api: &Api, new: ReportBreach) -> Reply<BreachToldJson> {
-    let since = read_optional_time(&new.since)?;
-    let mut page = Tell {
-        selectors: selectors(&new.selectors)?,
+/// Notifies the customers of this shard whom the breach affects, a page at a time.
+async fn tell(api: &Api, request: ReportBreach) -> Reply<BreachToldJson> {
+    let since = read_optional_time(&request.since)?;
+    let mut command = Tell {
+        selectors: selectors(&request.selectors)?,
         since,
-        text: new.text,
-        dry_run: new.dry_run,
+        text: request.text,
+        dry_run: request.dry_run,
         after: None,
     };
-    let mut all = BreachToldJson::default();
+    let mut total = BreachToldJson::default();
 
     loop {
-        let ((touched, next), peers) = api.run(page.clone()).await?;
-        all.untold.extend(
-            touched
-                .into_iter()
-                .filter(|name| peers.iter().all(|told| told.peer != *name)),
-        );
-        all.told.extend(told(peers));
-        if next.is_none() {
-            return Ok(all);
+        let ((affected, next), deliveries) = api.run(command.clone()).await?;
+        for name in affected {
+            if deliveries.iter().all(|delivery| delivery.peer != name) {
+                total.untold.push(name);
+            }
         }
-        page.after = next;
+        total.told.extend(told(deliveries));
+        if next.is_none() {
+            return Ok(total);
+        }
+        command.after = next;
     }
 }

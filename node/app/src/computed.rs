@@ -1,19 +1,16 @@
 //! Puts computed answers beside the node's own fields, for the routes that read and lend them.
 //!
-//! An answer that has left this month comes from the engine. Any other is computed when it is
-//! needed and is not stored.
+//! An answer that was disclosed this month is fixed, and comes from the engine. Any other is
+//! computed when it is needed and is not stored.
 
 use allod_api::{YEARLY_KWH, YEARLY_KWH_RANGE};
-use allod_core::{
-    computed::{self, AsOf, Lack},
-    failure::NodeRefusal,
-    index::Index,
-};
+use allod_core::failure::NodeRefusal;
+use allod_finance::computed::{self, AsOf, Lack};
 use allod_protocol::{
     model::{
         answer::{MonthlyAnswers, SOURCE_COMPUTED},
         market::ComputedAnswer,
-        path::{FieldPath, Path, Selector},
+        path::{Path, RecordPath, Selector},
         refusal::Refusal,
         time::Timestamp,
         value::{Scalar, Value},
@@ -22,6 +19,7 @@ use allod_protocol::{
     record::answers::{FixedAnswer, List},
     step::command::{self, Direction, FieldView, GrantState, Missing, Page},
 };
+use allod_search::Index;
 use jiff::civil::Date;
 use strum::IntoEnumIterator;
 
@@ -30,14 +28,14 @@ use crate::{
     server::{Api, Reply},
 };
 
-/// The yearly usage leaves as a multiple of this.
+/// The yearly usage is disclosed as a multiple of this.
 const YEARLY_STEP_KWH: i64 = 500;
 
-/// One answer as it would leave now.
+/// One answer as it would be disclosed now.
 pub struct Computed {
     pub answer: ComputedAnswer,
     pub value: Result<Scalar, Lack>,
-    /// Whether it has left this month, and so can't change before the next.
+    /// Whether it was disclosed this month, and so can't change before the next.
     pub is_fixed: bool,
 }
 
@@ -46,7 +44,7 @@ pub fn as_of(api: &Api) -> AsOf {
     AsOf::at(api.now(), api.system().zone())
 }
 
-/// These answers, in their order. Nothing is fixed.
+/// Looks up or computes these answers, in their order. This fixes none of them.
 ///
 /// # Errors
 /// The node is a company's, whose records are about other people.
@@ -62,19 +60,19 @@ pub async fn all(api: &Api, as_of: &AsOf, answers: &[ComputedAnswer]) -> Reply<V
     let as_of = as_of.clone();
     let answers = answers.to_vec();
     with_index(api, move |index| {
-        let one = |answer| match fixed.iter().find(|one| one.is(answer, as_of.month())) {
-            Some(one) => Computed {
+        let evaluate_one = |answer| {
+            let fixed = fixed.iter().find(|fixed| fixed.is(answer, as_of.month()));
+            let value = match fixed {
+                Some(fixed) => Ok(fixed.value.clone()),
+                None => compute(index, answer, &as_of),
+            };
+            Computed {
                 answer,
-                value: Ok(one.value.clone()),
-                is_fixed: true,
-            },
-            None => Computed {
-                answer,
-                value: compute(index, answer, &as_of),
-                is_fixed: false,
-            },
+                value,
+                is_fixed: fixed.is_some(),
+            }
         };
-        answers.into_iter().map(one).collect()
+        answers.into_iter().map(evaluate_one).collect()
     })
     .await
 }
@@ -82,16 +80,16 @@ pub async fn all(api: &Api, as_of: &AsOf, answers: &[ComputedAnswer]) -> Reply<V
 /// Computes an answer. A typed yearly usage stands in for missing readings, and is rounded as they
 /// are.
 fn compute(index: &mut Index, answer: ComputedAnswer, as_of: &AsOf) -> Result<Scalar, Lack> {
-    computed::compute(index, answer, as_of).or_else(|lack| {
-        if answer != ComputedAnswer::EnergyYearly {
-            return Err(lack);
-        }
-        let kwh = typed_kwh(index).ok_or(lack)?;
-        let rounded = (i64::from(kwh) + YEARLY_STEP_KWH / 2) / YEARLY_STEP_KWH * YEARLY_STEP_KWH;
-        Ok(Scalar::Integer(
-            rounded.min(computed::YEARLY_MAX_KWH).into(),
-        ))
-    })
+    let missing_input = match computed::compute(index, answer, as_of) {
+        Err(missing_input) if answer == ComputedAnswer::EnergyYearly => missing_input,
+        outcome => return outcome,
+    };
+
+    let kwh = typed_kwh(index).ok_or(missing_input)?;
+    let rounded = (i64::from(kwh) + YEARLY_STEP_KWH / 2) / YEARLY_STEP_KWH * YEARLY_STEP_KWH;
+    Ok(Scalar::Integer(
+        rounded.min(computed::YEARLY_MAX_KWH).into(),
+    ))
 }
 
 /// The electricity that the user says they use in a year.
@@ -104,7 +102,7 @@ pub fn typed_kwh(index: &Index) -> Option<u32> {
         .filter(|kwh| YEARLY_KWH_RANGE.contains(kwh))
 }
 
-/// The values that leave under these selectors, for [`command::WithAnswers`].
+/// The answers that a grant of these selectors discloses, for [`command::WithAnswers`].
 ///
 /// # Errors
 /// A selector has a `*` or an unknown name, or an answer lacks its inputs.
@@ -117,6 +115,8 @@ pub async fn leaving(api: &Api, selectors: &[Selector]) -> Reply<MonthlyAnswers>
     })
 }
 
+/// Evaluates the answers that these selectors name. `missing` says whether one that is unknown or
+/// lacks its inputs is skipped or refused.
 async fn values(
     api: &Api,
     as_of: &AsOf,
@@ -126,8 +126,9 @@ async fn values(
     let mut answers = Vec::new();
     for selector in selectors {
         match ComputedAnswer::named_by(selector) {
+            Ok(answer) => answers.extend(answer),
             Err(refusal) if missing == Missing::Refused => return Err(refusal.into()),
-            named => answers.extend(named.ok().flatten()),
+            Err(_) => {}
         }
     }
 
@@ -140,9 +141,9 @@ async fn values(
         match value {
             Ok(value) => values.push((answer, value)),
             Err(_) if missing == Missing::Skipped => {}
-            Err(lack) => {
+            Err(missing_input) => {
                 let path = answer.as_str().to_owned();
-                let missing = lack.as_str().to_owned();
+                let missing = missing_input.as_str().to_owned();
                 return Err(NodeRefusal::AnswerLacks { path, missing }.into());
             }
         }
@@ -158,12 +159,14 @@ pub async fn preview(
     views: &mut Vec<FieldView>,
 ) -> Reply<()> {
     let as_of = as_of(api);
+
     // An older home may have a record at an answer's path, which is never lent.
     views.retain(|view| {
         view.selector
             .as_ref()
             .is_none_or(|selector| !selector.kind().is_computed())
     });
+
     for (answer, value) in values(api, &as_of, selectors, missing).await? {
         views.push(FieldView {
             selector: Some(answer.selector()),
@@ -181,33 +184,33 @@ pub async fn as_lent(
     selectors: &[Selector],
     views: &mut Vec<FieldView>,
 ) -> Reply<()> {
-    let answers =
-        Vec::from_iter(ComputedAnswer::iter().filter(|one| selectors.contains(&one.selector())));
+    let answers: Vec<_> = ComputedAnswer::iter()
+        .filter(|answer| selectors.contains(&answer.selector()))
+        .collect();
     if answers.is_empty() {
         return Ok(());
     }
 
     let fixed = api.output(List).await?;
-    let grants = api
-        .output(Grants {
-            direction: Some(Direction::Given),
-            peer: Some(peer),
-            page: Page::ALL,
-        })
-        .await?
-        .items;
+    let list_grants = Grants {
+        direction: Some(Direction::Given),
+        peer: Some(peer),
+        page: Page::ALL,
+    };
+    let grants = api.output(list_grants).await?.items;
 
     for answer in answers {
-        let naming = grants
+        // The newest active grant counts, or else the newest one.
+        let lent_at = grants
             .iter()
-            .filter(|grant| grant.selectors.contains(&answer.selector()));
-        let lent_at = naming
+            .filter(|grant| grant.selectors.contains(&answer.selector()))
             .max_by_key(|grant| (grant.state == GrantState::Active, grant.from))
-            .map(|one| one.from);
-        if let Some(lent) = fixed
+            .map(|grant| grant.from);
+        let lent = fixed
             .iter()
-            .rfind(|one| one.answer == answer && Some(one.at) <= lent_at)
-        {
+            .rfind(|fixed| fixed.answer == answer && Some(fixed.at) <= lent_at);
+
+        if let Some(lent) = lent {
             views.retain(|view| view.path != answer.as_str());
             views.push(FieldView {
                 selector: Some(answer.selector()),
@@ -221,79 +224,90 @@ pub async fn as_lent(
 /// Reads own paths, if some of them are answers. A record such as `answer/age` gives its answers
 /// that have a value.
 pub async fn get(api: &Api, paths: &[Path]) -> Reply<Option<Vec<FieldView>>> {
-    if !paths.iter().any(
-        |(Path::Record(record) | Path::Field(FieldPath { record, .. }))| record.kind.is_computed(),
-    ) {
+    if !paths.iter().any(|path| record_of(path).kind.is_computed()) {
         return Ok(None);
     }
 
     let mut views = Vec::new();
-    let as_of = as_of(api);
+    let month = as_of(api);
     for path in paths {
-        let is_below = |answer: &ComputedAnswer| *path == Path::Record(answer.path().record);
-        let selectors = match path {
-            Path::Field(field) if field.record.kind.is_computed() => {
-                vec![Selector::Field(field.clone())]
-            }
-            _ => ComputedAnswer::iter()
-                .filter(is_below)
-                .map(ComputedAnswer::selector)
-                .collect(),
-        };
-
-        if selectors.is_empty() {
-            if let Path::Record(record) = path
-                && record.kind.is_computed()
-            {
-                return Err(Refusal::NoSuchAnswer {
-                    path: record.to_string(),
-                }
-                .into());
-            }
-
-            views.extend(
-                api.output(command::Get::new(vec![path.clone()], None))
-                    .await?,
-            );
-            continue;
-        }
-
-        let mut found = values(api, &as_of, &selectors, Missing::Skipped).await?;
-        if found.is_empty() {
-            found = values(api, &as_of, &selectors, Missing::Refused).await?;
-        }
-
-        views.extend(
-            found
-                .into_iter()
-                .map(|(answer, value)| view(answer, value, as_of.start_of(as_of.first))),
-        );
+        views.extend(read_path(api, &month, path).await?);
     }
     Ok(Some(views))
 }
 
-/// The values that have left, newest first, if this is the path of an answer.
+fn record_of(path: &Path) -> &RecordPath {
+    match path {
+        Path::Record(record) => record,
+        Path::Field(field) => &field.record,
+    }
+}
+
+/// Reads one path, which names answers or stored fields.
+async fn read_path(api: &Api, month: &AsOf, path: &Path) -> Reply<Vec<FieldView>> {
+    let selectors: Vec<Selector> = match path {
+        Path::Field(field) if field.record.kind.is_computed() => {
+            vec![Selector::Field(field.clone())]
+        }
+        _ => ComputedAnswer::iter()
+            .filter(|answer| *path == Path::Record(answer.path().record))
+            .map(ComputedAnswer::selector)
+            .collect(),
+    };
+
+    if selectors.is_empty() {
+        if let Path::Record(record) = path
+            && record.kind.is_computed()
+        {
+            return Err(Refusal::NoSuchAnswer {
+                path: record.to_string(),
+            }
+            .into());
+        }
+        return api
+            .output(command::Get::new(vec![path.clone()], None))
+            .await;
+    }
+
+    let mut found = values(api, month, &selectors, Missing::Skipped).await?;
+    if found.is_empty() {
+        // This fails with the reason why there is no value.
+        found = values(api, month, &selectors, Missing::Refused).await?;
+    }
+
+    let at = month.start_of(month.first);
+    Ok(found
+        .into_iter()
+        .map(|(answer, value)| view(answer, value, at))
+        .collect())
+}
+
+/// The values that were disclosed, newest first, if this is the path of an answer.
 pub async fn history(api: &Api, path: &str) -> Reply<Option<Vec<FieldView>>> {
     let Some(answer) = ComputedAnswer::parse(path) else {
         return Ok(None);
     };
 
     let fixed = api.output(List).await?;
-    let versions = fixed.iter().filter(|one| one.answer == answer).zip(1..);
-    let mut views = Vec::from_iter(versions.map(|(one, version)| FieldView {
-        version,
-        ..fixed_view(api, one)
-    }));
+    let versions = fixed.iter().filter(|fixed| fixed.answer == answer);
+    let mut views = Vec::new();
+    for (fixed, version) in versions.zip(1..) {
+        views.push(FieldView {
+            version,
+            ..fixed_view(api, fixed)
+        });
+    }
     views.reverse();
     Ok(Some(views))
 }
 
+/// A fixed answer as a field, dated to the start of its month.
 fn fixed_view(api: &Api, fixed: &FixedAnswer) -> FieldView {
-    let first = Date::new(fixed.month.year, fixed.month.month, 1).unwrap_or_default();
+    let first_day = Date::new(fixed.month.year, fixed.month.month, 1).unwrap_or_default();
     view(
         fixed.answer,
         fixed.value.clone(),
-        as_of(api).start_of(first),
+        as_of(api).start_of(first_day),
     )
 }
 
@@ -307,17 +321,19 @@ fn view(answer: ComputedAnswer, value: Scalar, at: Timestamp) -> FieldView {
     )
 }
 
-/// Each answer with the value that would leave now, or `None` if its inputs are missing. Nothing is
-/// fixed.
+/// Each answer with the value that would be disclosed now, or `None` if its inputs are missing.
+/// This fixes none of them.
 pub async fn current(api: &Api) -> Reply<Vec<(ComputedAnswer, Option<Scalar>)>> {
     if api.is_company() {
         return Ok(ComputedAnswer::iter()
             .map(|answer| (answer, None))
             .collect());
     }
-    let all = all(api, &as_of(api), &Vec::from_iter(ComputedAnswer::iter())).await?;
-    Ok(all
+
+    let answers: Vec<_> = ComputedAnswer::iter().collect();
+    let states = all(api, &as_of(api), &answers).await?;
+    Ok(states
         .into_iter()
-        .map(|one| (one.answer, one.value.ok()))
+        .map(|state| (state.answer, state.value.ok()))
         .collect())
 }

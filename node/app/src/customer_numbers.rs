@@ -33,20 +33,15 @@ pub async fn link_numbers(api: &Api, numbers: HashSet<String>) -> Reply<()> {
     }
 
     let records = with_index(api, move |index| index.unlinked_with_numbers(&numbers)).await?;
-    link_records(
-        api,
-        records
-            .iter()
-            .map(|record| record_path(record))
-            .collect::<Result<_, _>>()?,
-    )
-    .await
+    let paths = records.iter().map(|record| record_path(record));
+    let paths = paths.collect::<Result<_, _>>()?;
+    link_records(api, paths).await
 }
 
 /// Links those of these records that are about nobody, and whose number exactly one customer has.
 pub(crate) async fn link_records(api: &Api, records: Vec<RecordPath>) -> Reply<()> {
-    for some in records.chunks(LINKS_PER_STEP) {
-        api.run(LinkByNumber(some.to_vec())).await?;
+    for batch in records.chunks(LINKS_PER_STEP) {
+        api.run(LinkByNumber(batch.to_vec())).await?;
     }
     Ok(())
 }

@@ -34,6 +34,7 @@ pub fn routes() -> Routes {
     )
 }
 
+/// Refuses on a company's node, which has no devices.
 pub(crate) fn check_person(api: &Api) -> Reply<()> {
     if api.is_company() {
         Err(NodeRefusal::DevicesOfCompany {}.into())
@@ -42,11 +43,12 @@ pub(crate) fn check_person(api: &Api) -> Reply<()> {
     }
 }
 
+/// Remembers that this pairing links a device.
 pub(crate) fn begin(api: &Api, pairing: InvitationId) {
-    let begun = api.kept::<Begun>();
-    let mut begun = locked(&begun.0);
-    begun.truncate(PAIRINGS_SHOWN_MAX - 1);
-    begun.push_front(pairing);
+    let pairings = api.kept::<Begun>();
+    let mut pairings = locked(&pairings.0);
+    pairings.truncate(PAIRINGS_SHOWN_MAX - 1);
+    pairings.push_front(pairing);
 }
 
 pub(crate) fn is_begun(api: &Api, pairing: InvitationId) -> bool {
@@ -68,64 +70,61 @@ pub(crate) async fn mark(api: &Api, id: InvitationId, peer: String) -> Reply<()>
 }
 
 async fn named(api: &Api, name: &str) -> Reply<DeviceView> {
-    let found = api
-        .output(List)
-        .await?
-        .into_iter()
-        .find(|device| device.name == name);
+    let devices = api.output(List).await?;
+    let found = devices.into_iter().find(|device| device.name == name);
     Ok(found.ok_or_else(|| Refusal::NoSuchDevice {
         name: name.chars().take(64).collect(),
     })?)
 }
 
+/// Handles `POST /v1/devices/{name}/block`.
 async fn block_device(api: Api, BlockDevice { name }: BlockDevice) -> Reply<DeviceJson> {
     let device = named(&api, &name).await?;
-    match api
-        .output(command::Forget {
-            peer: device.id.long(),
-        })
-        .await
+
+    let forget = command::Forget {
+        peer: device.id.long(),
+    };
+    let already_closed = Refusal::PeerClosed {
+        peer: String::new(),
+    };
+    if let Err(failure) = api.output(forget).await
+        && failure.id != already_closed.id()
     {
-        Err(failure)
-            if failure.id
-                != (Refusal::PeerClosed {
-                    peer: String::new(),
-                })
-                .id() =>
-        {
-            Err(failure)
-        }
-        // A pairing that was not confirmed on both sides leaves no row.
-        _ => Ok(named(&api, &name).await.unwrap_or(device).into()),
+        return Err(failure);
     }
+
+    // A pairing that was not confirmed on both sides leaves no row.
+    Ok(named(&api, &name).await.unwrap_or(device).into())
 }
 
+/// Handles `POST /v1/device-loans/{grant}/revoke`.
 async fn revoke_on_device(
     api: Api,
     RevokeOnDevice { grant }: RevokeOnDevice,
 ) -> Reply<DeviceRequestJson> {
-    let (device, peers) = api.run(AskToTakeBack(grant)).await?;
+    let (device, deliveries) = api.run(AskToTakeBack(grant)).await?;
     Ok(DeviceRequestJson {
         device,
-        told: told(peers),
+        told: told(deliveries),
     })
 }
 
-/// Tells linked devices of each change, until the node stops.
+/// Notifies linked devices of each change, until the node stops.
 ///
-/// Telling them wakes this task once more. It then finds nothing new, and writes nothing.
+/// Notifying them wakes this task once more. It then finds nothing new, and writes nothing.
 pub async fn keep_up(api: Api) {
     let mut changes = api.event_buffer().changes.deliveries();
-    let telling = async {
+    let syncing = async {
         while !api.is_company() {
             // A locked node does nothing, and is woken when it is unlocked.
             for ended in api.output(Tend).await.unwrap_or_default() {
                 let _ = api.output(command::Forget { peer: ended.long() }).await;
             }
+
             let _ = changes.changed().await;
             api.system().sleep(SETTLES_IN).await;
             changes.mark_unchanged();
         }
     };
-    api.until_stopped(telling).await;
+    api.until_stopped(syncing).await;
 }

@@ -7,6 +7,7 @@ use allod_core::{
     event_buffer::Watcher,
     failure::NodeRefusal,
     limits::{WATCH_KEEP_ALIVE, WATCHERS_MAX},
+    system::Environment,
 };
 use axum::{
     http::HeaderMap,
@@ -42,30 +43,39 @@ pub fn are_fields_watched(api: &Api) -> bool {
     Arc::strong_count(&api.kept::<FieldWatchers>().0) > 1
 }
 
+/// Handles `GET /v1/watch`.
 async fn watch_all(api: Api, headers: HeaderMap, request: Watch) -> Reply<Response> {
     let permit = Arc::clone(&api.kept::<WatcherLimit>().0).try_acquire_owned();
     let permit = permit.map_err(|_| NodeRefusal::TooManyWatchers {
         most: WATCHERS_MAX as u64,
     })?;
+
     let last_id = headers.get("last-event-id").and_then(|id| id.to_str().ok());
     let watcher = Watcher::new(api.event_buffer(), last_id, api.stopping(), permit);
-    let each_field = (!request.coarse).then(|| Arc::clone(&api.kept::<FieldWatchers>().0));
+    let field_watcher = (!request.coarse).then(|| Arc::clone(&api.kept::<FieldWatchers>().0));
+
+    // The stream owns `field_watcher`, so that it counts for as long as the stream lives.
     let environment = api.system().environment();
     let events = stream::unfold(
-        (watcher, each_field),
-        move |(mut watcher, each_field)| async move {
-            let event = match environment.timeout(WATCH_KEEP_ALIVE, watcher.next()).await {
-                Some(Some(next)) => next
-                    .id
-                    .into_iter()
-                    .fold(Event::default(), Event::id)
-                    .event(next.event)
-                    .data(next.data),
-                Some(None) => return None,
-                None => Event::DEFAULT_KEEP_ALIVE,
-            };
-            Some((Ok::<_, Infallible>(event), (watcher, each_field)))
+        (watcher, field_watcher),
+        move |(mut watcher, field_watcher)| async move {
+            let event = next_event(environment, &mut watcher).await?;
+            Some((Ok::<_, Infallible>(event), (watcher, field_watcher)))
         },
     );
     Ok(Sse::new(events).into_response())
+}
+
+/// Waits for the next event, or returns a keep-alive if none comes in time. `None` ends the stream.
+async fn next_event(environment: &'static dyn Environment, watcher: &mut Watcher) -> Option<Event> {
+    let Some(next) = environment.timeout(WATCH_KEEP_ALIVE, watcher.next()).await else {
+        return Some(Event::DEFAULT_KEEP_ALIVE);
+    };
+    let next = next?;
+
+    let mut event = Event::default();
+    if let Some(id) = next.id {
+        event = event.id(id);
+    }
+    Some(event.event(next.event).data(next.data))
 }

@@ -1,5 +1,4 @@
-//! The originals of documents and of companies' answers: storing them, handing them back, and
-//! exporting them.
+//! The originals of documents and of companies' answers: storing, downloading and exporting them.
 //!
 //! A record names its file by the fingerprint in its field `original`. A file that no record names
 //! is removed.

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use allod_api::{AcceptGift, GiftJson, Items, ListGifts, RefuseGift, ShowGift, told};
 use allod_protocol::{
     model::path::Kind,
-    sharing::gift::acceptance::{Decide, Decided, Decision, Decisions},
+    sharing::gift::acceptance::{Decide, Decided, Decisions},
     step::command,
 };
 
@@ -21,6 +21,7 @@ pub fn routes() -> Routes {
     routes!("gifts", [list_gifts, one_gift, accept_gift, refuse_gift])
 }
 
+/// Handles `GET /v1/gifts`.
 async fn list_gifts(api: Api, _: ListGifts) -> Reply<Items<GiftJson>> {
     let given = with_index(&api, |index| index.gifts()).await?.into_iter();
     let counts: BTreeMap<_, _> = given
@@ -29,16 +30,17 @@ async fn list_gifts(api: Api, _: ListGifts) -> Reply<Items<GiftJson>> {
     let decisions = api
         .output(Decisions(counts.keys().cloned().collect()))
         .await?;
-    let json = |decision: Decision| {
-        let records = counts
-            .get(&(decision.giver, decision.kind.clone()))
-            .copied()
-            .unwrap_or(0);
-        GiftJson::of(decision, records)
-    };
-    Ok(decisions.into_iter().map(json).collect())
+
+    let mut gifts = Vec::new();
+    for decision in decisions {
+        let key = (decision.giver, decision.kind.clone());
+        let records = counts.get(&key).copied().unwrap_or(0);
+        gifts.push(GiftJson::of(decision, records));
+    }
+    Ok(Items::all(gifts))
 }
 
+/// Handles `GET /v1/gifts/{name}`.
 async fn one_gift(api: Api, ShowGift { name: peer, kind }: ShowGift) -> Reply<GiftJson> {
     let decision = api
         .output(Decided {
@@ -46,6 +48,7 @@ async fn one_gift(api: Api, ShowGift { name: peer, kind }: ShowGift) -> Reply<Gi
             kind: read_kind(&kind)?,
         })
         .await?;
+
     let giver = decision.giver;
     let mut newest = with_index(&api, move |index| index.given(giver, &kind)).await?;
     let gift = GiftJson::of(decision, newest.len() as u64);
@@ -53,47 +56,55 @@ async fn one_gift(api: Api, ShowGift { name: peer, kind }: ShowGift) -> Reply<Gi
     Ok(GiftJson { newest, ..gift })
 }
 
+/// Handles `POST /v1/gifts/{name}/accept`.
 async fn accept_gift(api: Api, AcceptGift { name: peer, kind }: AcceptGift) -> Reply<GiftJson> {
+    let kind = read_kind(&kind)?;
     decide(
         &api,
         Decide {
             peer,
-            kind: read_kind(&kind)?,
+            kind,
             accepts: true,
         },
     )
     .await
 }
 
+/// Handles `POST /v1/gifts/{name}/refuse`.
 async fn refuse_gift(api: Api, RefuseGift { name: peer, kind }: RefuseGift) -> Reply<GiftJson> {
+    let kind = read_kind(&kind)?;
     decide(
         &api,
         Decide {
             peer,
-            kind: read_kind(&kind)?,
+            kind,
             accepts: false,
         },
     )
     .await
 }
 
-async fn decide(api: &Api, decide: Decide) -> Reply<GiftJson> {
-    // Unwanted gifts must be given back even if the caller disconnects.
-    let decided = api.to_its_end(|api| async move {
-        let (decision, unwanted) = api.output(decide).await?;
-        let giver = decision.giver;
-        let kind = decision.kind.to_string();
-        let records = with_index(&api, move |index| index.given(giver, &kind)).await?;
-        let mut gift = GiftJson::of(decision, records.len() as u64);
-        for grant in unwanted {
-            let (_, peers) = api
-                .run(command::GiveBack {
-                    grant: grant.long(),
-                })
-                .await?;
-            gift.told = told(peers);
-        }
-        Ok(gift)
-    });
-    decided.await
+/// Stores a decision. Unwanted gifts are given back even if the caller disconnects.
+async fn decide(api: &Api, command: Decide) -> Reply<GiftJson> {
+    api.to_its_end(|api| decide_and_give_back(api, command))
+        .await
+}
+
+async fn decide_and_give_back(api: Api, command: Decide) -> Reply<GiftJson> {
+    let (decision, unwanted_grants) = api.output(command).await?;
+
+    let giver = decision.giver;
+    let kind = decision.kind.to_string();
+    let records = with_index(&api, move |index| index.given(giver, &kind)).await?;
+    let mut gift = GiftJson::of(decision, records.len() as u64);
+
+    for grant in unwanted_grants {
+        let (_, deliveries) = api
+            .run(command::GiveBack {
+                grant: grant.long(),
+            })
+            .await?;
+        gift.told = told(deliveries);
+    }
+    Ok(gift)
 }

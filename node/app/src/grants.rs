@@ -19,7 +19,7 @@ use crate::{
     log::entry_json,
     server::{
         Api, Reply, Routes, bad_parameter,
-        input::{field_path, read_mode_for, read_purpose, selectors},
+        input::{field_path, read_mode_for, require_purpose, selectors},
         page, read_optional_time,
     },
 };
@@ -41,13 +41,14 @@ pub fn routes() -> Routes {
     )
 }
 
+/// Handles `POST /v1/grants`.
 async fn grant(api: Api, request: Lend) -> Reply<GrantedJson> {
     let selectors = selectors(&request.selectors)?;
-    let mode = read_mode_for(request.mode.as_deref(), [&selectors, &[]])?;
+    let mode = read_mode_for(request.mode.as_ref(), [&selectors, &[]])?;
     let lending = Lending {
         peer: request.peer,
         selectors,
-        purpose: read_purpose(&request.purpose)?,
+        purpose: require_purpose(&request.purpose)?,
         until: read_optional_time(&request.until)?,
         mode,
         terms: request.terms,
@@ -58,37 +59,26 @@ async fn grant(api: Api, request: Lend) -> Reply<GrantedJson> {
         purpose: lending.purpose.clone(),
     };
     let lease = request.lease_s.map(Duration::from_secs);
-    let command = || command::Grant {
+    let make_command = || command::Grant {
         lending: lending.clone(),
         lease,
     };
 
-    Ok(crate::terms::lend(
-        &api,
-        loan,
-        lending.terms.clone(),
-        &lending.selectors,
-        command,
-    )
-    .await?
-    .into())
+    let terms = lending.terms.clone();
+    let granted = crate::terms::lend(&api, loan, terms, &lending.selectors, make_command).await?;
+    Ok(granted.into())
 }
 
-async fn grants(
-    api: Api,
-    ListGrants {
-        direction,
-        peer,
-        limit,
-        after,
-    }: ListGrants,
-) -> Reply<Items<GrantJson>> {
-    let page = page(limit, after)?;
+/// Handles `GET /v1/grants`.
+async fn grants(api: Api, request: ListGrants) -> Reply<Items<GrantJson>> {
+    let direction = request.direction;
+    let peer = request.peer;
+    let page = page(request.limit, request.after)?;
+
     #[cfg(not(target_arch = "wasm32"))]
     if api.is_company() && peer.is_none() {
-        return Ok(Items::of(
-            crate::listings::page(&api, view::stepwise::Grants(direction), page).await?,
-        ));
+        let listing = view::stepwise::Grants(direction);
+        return Ok(Items::of(crate::listings::page(&api, listing, page).await?));
     }
 
     api.answer(view::Grants {
@@ -99,6 +89,7 @@ async fn grants(
     .await
 }
 
+/// Handles `POST /v1/preview`.
 async fn preview(api: Api, request: PreviewGrant) -> Reply<Items<FieldJson>> {
     let PreviewGrant {
         peer,
@@ -111,12 +102,13 @@ async fn preview(api: Api, request: PreviewGrant) -> Reply<Items<FieldJson>> {
     } else {
         Missing::Refused
     };
-    let all = selectors(&texts)?;
-    let mut fields = Vec::new();
-    let mut stored = all.clone();
-    stored.retain(|selector| !selector.kind().is_computed());
+    let requested = selectors(&texts)?;
 
-    if !stored.is_empty() || all.is_empty() {
+    // The engine knows only stored fields. It also gets an empty request, which it refuses.
+    let mut stored = requested.clone();
+    stored.retain(|selector| !selector.kind().is_computed());
+    let mut fields = Vec::new();
+    if !stored.is_empty() || requested.is_empty() {
         fields = api
             .output(view::Preview {
                 peer: peer.clone(),
@@ -127,18 +119,19 @@ async fn preview(api: Api, request: PreviewGrant) -> Reply<Items<FieldJson>> {
     }
 
     if let Some(preview) = api.host.hooks.preview {
-        preview(&api, missing, &all, &mut fields).await?;
+        preview(&api, missing, &requested, &mut fields).await?;
     }
 
     if let Some(peer) = peer
         && as_lent
         && let Some(replace) = api.host.hooks.preview_as_lent
     {
-        replace(&api, peer, &all, &mut fields).await?;
+        replace(&api, peer, &requested, &mut fields).await?;
     }
     Ok(Items::all(fields))
 }
 
+/// Handles `GET /v1/grants/{id}`.
 async fn grant_detail(api: Api, ShowGrant { id, brief }: ShowGrant) -> Reply<GrantDetailJson> {
     if brief {
         let grant = api.output(view::OneGrant(id)).await?.into();
@@ -157,49 +150,61 @@ async fn grant_detail(api: Api, ShowGrant { id, brief }: ShowGrant) -> Reply<Gra
     })
 }
 
+/// Handles `POST /v1/grants/{id}/give-back`.
 async fn give_back(api: Api, GiveBack { id, remove }: GiveBack) -> Reply<GaveBackJson> {
     let grant = api.output(view::OneGrant(id.clone())).await?;
-    let removes = remove && grant.mode == Mode::Give;
-    let mut answer = GaveBackJson {
-        grant: grant.grant,
-        told: Vec::new(),
-        removed: removes.then_some(0),
-    };
-    if !removes || grant.state == GrantState::Active {
-        let (_, peers) = api.run(command::GiveBack { grant: id.clone() }).await?;
-        answer.told = told(peers);
+    let removes_values = remove && grant.mode == Mode::Give;
+
+    // The values of a gift can also be removed after it has ended.
+    let mut deliveries = Vec::new();
+    if !removes_values || grant.state == GrantState::Active {
+        (_, deliveries) = api.run(command::GiveBack { grant: id.clone() }).await?;
     }
 
+    let removed = if removes_values {
+        Some(remove_given_values(&api, &id).await?)
+    } else {
+        None
+    };
+    Ok(GaveBackJson {
+        grant: grant.grant,
+        told: told(deliveries),
+        removed,
+    })
+}
+
+/// Removes the values that a gift brought, a page at a time, and returns their number.
+async fn remove_given_values(api: &Api, grant: &str) -> Reply<u64> {
+    let mut total = 0;
     let mut after = None;
-    while let Some(sum) = &mut answer.removed {
-        let (removed, next) = api
-            .output(command::RemoveGift {
-                grant: id.clone(),
-                after,
-            })
-            .await?;
-        *sum += removed;
+    loop {
+        let remove = command::RemoveGift {
+            grant: grant.to_owned(),
+            after,
+        };
+        let (removed, next) = api.output(remove).await?;
+        total += removed;
         after = next;
         if after.is_none() {
             break;
         }
     }
 
-    if answer.removed.is_some_and(|removed| removed > 0) {
+    if total > 0 {
         // The removed values leave memory too.
-        books::forget(&api).await;
+        books::forget(api).await;
     }
-    Ok(answer)
+    Ok(total)
 }
 
+/// Handles `GET /v1/used`.
 async fn used(api: Api, request: ListUses) -> Reply<Items<UsedJson>> {
     let peer = request.peer;
     let since = read_optional_time(&request.since)?;
     let Page { limit, mut after } = page(request.limit, request.after)?;
     let mut items = Vec::new();
 
-    // A step searches only some reports for those since a time, so that other commands get their
-    // turn.
+    // One step searches only some of the reports, so that other commands get their turn.
     loop {
         let page = Page {
             limit: limit - items.len(),
@@ -225,6 +230,7 @@ async fn used(api: Api, request: ListUses) -> Reply<Items<UsedJson>> {
     }
 }
 
+/// Handles `GET /v1/access`.
 async fn access(api: Api, request: ShowAccess) -> Reply<Items<GrantJson>> {
     match (request.path, request.peer) {
         #[cfg(not(target_arch = "wasm32"))]

@@ -1,7 +1,7 @@
 //! The node's own records in memory, and the routes under `/v1/kinds`, which list them by kind.
 
 use allod_api::{Items, KindJson, ListKinds, ListOfKind, SortedRecordJson};
-use allod_core::index::Index;
+use allod_search::Index;
 
 use crate::server::{Api, Reply, Routes, internal};
 
@@ -22,23 +22,23 @@ pub async fn with_index<T: Send + 'static>(
     work: impl FnOnce(&mut Index) -> T + Send + 'static,
 ) -> Reply<T> {
     // This runs in its own task, so that the index is not lost when a caller disconnects.
-    let done = api.to_its_end(|api| async move {
-        let shared = api.kept::<SharedIndex>();
-        let host = &api.host;
-        let mut held = shared.lock().await;
-        let mut index = Index::refreshed(
-            held.take(),
-            &*host.system,
-            &host.event_buffer.changes,
-            &host.name,
-        )
-        .await?;
-        let worked = host.system.blocking(move || Ok((work(&mut index), index)));
-        let (output, index) = worked.await.map_err(|_| internal("index"))?;
-        *held = Some(index);
-        Ok(output)
-    });
-    done.await
+    api.to_its_end(|api| refresh_and_run(api, work)).await
+}
+
+async fn refresh_and_run<T: Send + 'static>(
+    api: Api,
+    work: impl FnOnce(&mut Index) -> T + Send + 'static,
+) -> Reply<T> {
+    let host = &api.host;
+    let shared = api.kept::<SharedIndex>();
+    let mut slot = shared.lock().await;
+    let changes = &host.event_buffer.changes;
+    let mut index = Index::refreshed(slot.take(), &*host.system, changes, &host.name).await?;
+
+    let working = host.system.blocking(move || Ok((work(&mut index), index)));
+    let (output, index) = working.await.map_err(|_| internal("index"))?;
+    *slot = Some(index);
+    Ok(output)
 }
 
 /// Reads the index without updating it. Returns `None` if it is in use, or if there is none.
@@ -55,6 +55,7 @@ pub async fn wipe(api: &Api) {
     *api.kept::<SharedIndex>().lock().await = None;
 }
 
+/// Handles `GET /v1/kinds`.
 async fn kinds(api: Api, _: ListKinds) -> Reply<Items<KindJson>> {
     let kinds = with_index(&api, |index| index.kinds()).await?;
     Ok(kinds
@@ -63,10 +64,13 @@ async fn kinds(api: Api, _: ListKinds) -> Reply<Items<KindJson>> {
         .collect())
 }
 
+/// Handles `GET /v1/kinds/{kind}`.
 async fn of_kind(api: Api, request: ListOfKind) -> Reply<Items<SortedRecordJson>> {
     let skip = request.skip.unwrap_or(0);
     let limit = request.limit.unwrap_or(50).min(FOUND_MAX);
-    let [skip, limit] = [skip, limit].map(|number| u32::try_from(number).unwrap_or(u32::MAX));
+    let skip = u32::try_from(skip).unwrap_or(u32::MAX);
+    let limit = u32::try_from(limit).unwrap_or(u32::MAX);
+
     let records = with_index(&api, move |index| index.records(&request.kind, skip, limit)).await?;
     Ok(records
         .into_iter()

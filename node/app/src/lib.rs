@@ -1,8 +1,12 @@
 //! The logic that a person's node and a company's share: records, imports, peers and lending.
 //!
-//! [`server`] has what all handlers need. Each other module is one feature, with the handlers of
-//! its operations. A phone runs this crate too. Features of computers take part in its routes
-//! through [`server::Hooks`].
+//! [`routes`] returns the handlers of this crate as [`server::Routes`]. Each handler takes a
+//! [`server::Api`], through which it runs commands in the engine, and an operation of
+//! [`allod_api`]. A handler's name is the `operationId` in the OpenAPI document, and appears in a
+//! company's audit, so it must not change.
+//!
+//! [`server`] has what all handlers need. Each other module is one feature. A phone runs this crate
+//! too. Features of computers take part in its routes through [`server::Hooks`].
 
 #[macro_use]
 extern crate allod_messages;

@@ -3,8 +3,6 @@
 //!
 //! A customer's items are from one moment, but those of two customers need not be.
 
-use std::cmp::Reverse;
-
 use allod_protocol::{
     model::id::RelationshipId,
     operations::view::{
@@ -16,15 +14,15 @@ use allod_protocol::{
 
 use crate::server::{Api, Reply};
 
-/// A company with more customers lists them one after the other. The order of time takes reading
-/// all for each page.
+/// A company with more customers lists them one after the other, since sorting by time means
+/// reading everything for each page.
 const BY_TIME_MAX: usize = 1_000;
 
-/// Passes each item of a listing to `take`.
+/// Passes each item of a listing to `visit`.
 async fn for_each<L: Stepwise>(
     api: &Api,
     listing: L,
-    mut take: impl FnMut(L::Item) + Send,
+    mut visit: impl FnMut(L::Item) + Send,
 ) -> Reply<()> {
     let mut after = None;
     loop {
@@ -34,7 +32,10 @@ async fn for_each<L: Stepwise>(
                 after,
             })
             .await?;
-        part.items.into_iter().for_each(|(_, item)| take(item));
+        for (_, item) in part.items {
+            visit(item);
+        }
+
         after = part.next;
         if after.is_none() {
             return Ok(());
@@ -44,9 +45,9 @@ async fn for_each<L: Stepwise>(
 
 /// All items of a listing, customer by customer.
 pub(crate) async fn all<L: Stepwise>(api: &Api, listing: L) -> Reply<Vec<L::Item>> {
-    let mut all = Vec::new();
-    for_each(api, listing, |item| all.push(item)).await?;
-    Ok(all)
+    let mut items = Vec::new();
+    for_each(api, listing, |item| items.push(item)).await?;
+    Ok(items)
 }
 
 /// A page of a listing: oldest first, or customer by customer in a large company.
@@ -55,21 +56,21 @@ pub(crate) async fn page<T: Output, L: Stepwise<Item = Dated<T>>>(
     listing: L,
     page: Page,
 ) -> Reply<Listing<T>> {
-    let from = page
+    let cursor_customer = page
         .after
         .as_deref()
         .and_then(|after| RelationshipId::whole(after.split_once('.')?.0));
-    let Listing { items, next } = if from.is_some() || api.output(HasMorePeers(BY_TIME_MAX)).await?
-    {
-        by_customer(api, listing, from, &page).await?
-    } else {
-        let mut all = all(api, listing).await?;
-        all.sort_by_key(|one| one.at);
-        page.of(all, |one| one.cursor.clone())
-    };
+    let is_by_customer = cursor_customer.is_some() || api.output(HasMorePeers(BY_TIME_MAX)).await?;
 
+    let Listing { items, next } = if is_by_customer {
+        by_customer(api, listing, cursor_customer, &page).await?
+    } else {
+        let mut items = all(api, listing).await?;
+        items.sort_by_key(|dated| dated.at);
+        page.of(items, |dated| dated.cursor.clone())
+    };
     Ok(Listing {
-        items: items.into_iter().map(|one| one.item).collect(),
+        items: items.into_iter().map(|dated| dated.item).collect(),
         next,
     })
 }
@@ -82,12 +83,8 @@ async fn by_customer<T: Output, L: Stepwise<Item = Dated<T>>>(
     from: Option<RelationshipId>,
     page: &Page,
 ) -> Reply<Listing<Dated<T>>> {
-    let before = |id: RelationshipId| {
-        u128::from_be_bytes(*id.as_bytes())
-            .checked_sub(1)
-            .map(u128::to_be_bytes)
-    };
-    let mut after = from.and_then(before).map(RelationshipId::from_bytes);
+    // A step begins after a customer, and the cursor's own customer may have more items.
+    let mut after = from.and_then(preceding_id);
     let mut found = Vec::new();
     loop {
         let part = api
@@ -96,38 +93,40 @@ async fn by_customer<T: Output, L: Stepwise<Item = Dated<T>>>(
                 after,
             })
             .await?;
-        let named = |(id, one): (RelationshipId, Dated<T>)| {
-            let cursor = format!("{}.{}", id.long(), one.cursor);
-            Dated { cursor, ..one }
-        };
-        found.extend(part.items.into_iter().map(named));
+        for (customer, dated) in part.items {
+            let cursor = format!("{}.{}", customer.long(), dated.cursor);
+            found.push(Dated { cursor, ..dated });
+        }
 
-        if let Some(place) = found
-            .iter()
-            .position(|one| Some(&one.cursor) == page.after.as_ref())
-        {
-            found.drain(..=place);
+        let is_at_cursor = |dated: &Dated<T>| Some(&dated.cursor) == page.after.as_ref();
+        if let Some(index) = found.iter().position(is_at_cursor) {
+            found.drain(..=index);
         }
 
         after = part.next;
         if after.is_none() || found.len() > page.limit {
-            return Ok(page.of(found, |one| one.cursor.clone()));
+            return Ok(page.of(found, |dated| dated.cursor.clone()));
         }
     }
 }
 
+/// The id that sorts directly before this one.
+fn preceding_id(id: RelationshipId) -> Option<RelationshipId> {
+    let number = u128::from_be_bytes(*id.as_bytes()).checked_sub(1)?;
+    Some(RelationshipId::from_bytes(number.to_be_bytes()))
+}
+
 /// The newest entries of all logs.
 pub(crate) async fn latest(api: &Api, skip: usize, limit: usize) -> Reply<Listing<EntryView>> {
-    let wanted = skip.saturating_add(limit);
+    let needed = skip.saturating_add(limit);
     let mut newest = Vec::<EntryView>::new();
-    let take = |entry: EntryView| {
-        newest.insert(
-            newest.partition_point(|known| Reverse(known.at) <= Reverse(entry.at)),
-            entry,
-        );
-        newest.truncate(wanted);
+    let insert_sorted = |entry: EntryView| {
+        let index = newest.partition_point(|known| known.at >= entry.at);
+        newest.insert(index, entry);
+        newest.truncate(needed);
     };
-    for_each(api, stepwise::Latest(wanted), take).await?;
+    for_each(api, stepwise::Latest(needed), insert_sorted).await?;
+
     Ok(Listing {
         items: newest.into_iter().skip(skip).collect(),
         next: None,
@@ -136,19 +135,20 @@ pub(crate) async fn latest(api: &Api, skip: usize, limit: usize) -> Reply<Listin
 
 /// Checks all logs, and the count of records.
 pub(crate) async fn verify(api: &Api) -> Reply<VerifiedView> {
-    let mut all = VerifiedView {
+    let mut total = VerifiedView {
         ok: true,
         entries: 0,
         gaps: Vec::new(),
         heads: Vec::new(),
     };
-    let add = |one: VerifiedView| {
-        all.ok = all.ok && one.ok;
-        all.entries += one.entries;
-        all.gaps.extend(one.gaps);
-        all.heads.extend(one.heads);
+    let add = |part: VerifiedView| {
+        total.ok &= part.ok;
+        total.entries += part.entries;
+        total.gaps.extend(part.gaps);
+        total.heads.extend(part.heads);
     };
     for_each(api, stepwise::Verify, add).await?;
-    api.step(move |tx| verify_counts(tx, &mut all).map(|()| all))
+
+    api.step(move |tx| verify_counts(tx, &mut total).map(|()| total))
         .await
 }

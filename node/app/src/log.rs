@@ -23,7 +23,7 @@ pub fn routes() -> Routes {
 
 /// Returns a message's English text, and its id and facts.
 fn line((id, facts): (&'static str, Vec<(&'static str, String)>)) -> (String, LineJson) {
-    let mut known = Facts::none();
+    let mut message_facts = Facts::none();
     let mut json = Map::new();
     for (name, text) in facts {
         // Counts must be numbers, because they select a plural form.
@@ -32,15 +32,15 @@ fn line((id, facts): (&'static str, Vec<(&'static str, String)>)) -> (String, Li
         } else {
             None
         };
-        known = match count {
-            Some(count) => known.with(name, count),
-            None => known.with(name, &text),
+        message_facts = match count {
+            Some(count) => message_facts.with(name, count),
+            None => message_facts.with(name, &text),
         };
         json.insert(name.to_owned(), count.map_or(text.into(), Value::from));
     }
 
     (
-        Messages::of(Lang::English).text(msg!(id, ..known)),
+        Messages::of(Lang::English).text(msg!(id, ..message_facts)),
         LineJson {
             id: id.into(),
             facts: json,
@@ -48,6 +48,7 @@ fn line((id, facts): (&'static str, Vec<(&'static str, String)>)) -> (String, Li
     )
 }
 
+/// An entry of a log, with its summary in English.
 pub fn entry_json(entry: EntryView) -> EntryJson {
     let (summary, summary_of) = line(entry.summary);
     EntryJson {
@@ -71,30 +72,26 @@ fn entries(listing: command::Listing<EntryView>) -> Items<EntryJson> {
     }
 }
 
-async fn log(
-    api: Api,
-    ReadLog {
-        peer,
-        since,
-        limit,
-        after,
-    }: ReadLog,
-) -> Reply<Items<EntryJson>> {
-    let since = read_optional_time(&since)?;
-    let page = page(limit, after)?;
+/// Handles `GET /v1/log`.
+async fn log(api: Api, request: ReadLog) -> Reply<Items<EntryJson>> {
+    let peer = request.peer;
+    let since = read_optional_time(&request.since)?;
+    let page = page(request.limit, request.after)?;
+
     #[cfg(not(target_arch = "wasm32"))]
     if api.is_company() && peer.is_none() {
-        return Ok(entries(
-            crate::listings::page(&api, view::stepwise::Log(since), page).await?,
-        ));
+        let listing = crate::listings::page(&api, view::stepwise::Log(since), page).await?;
+        return Ok(entries(listing));
     }
     Ok(entries(api.output(view::Log { peer, since, page }).await?))
 }
 
+/// Handles `GET /v1/latest`.
 async fn latest(api: Api, request: ReadLatest) -> Reply<Items<EntryJson>> {
     let peer = request.peer;
     let skip = request.skip.unwrap_or(0);
     let limit = request.limit.unwrap_or(PAGE_DEFAULT).min(PAGE_MAX);
+
     #[cfg(not(target_arch = "wasm32"))]
     if api.is_company() && peer.is_none() {
         return Ok(entries(crate::listings::latest(&api, skip, limit).await?));
@@ -104,6 +101,7 @@ async fn latest(api: Api, request: ReadLatest) -> Reply<Items<EntryJson>> {
     ))
 }
 
+/// Handles `GET /v1/recent`.
 async fn recent(api: Api, ReadRecent { peer, limit }: ReadRecent) -> Reply<Items<EntryJson>> {
     let limit = page(limit, None)?.limit;
     #[cfg(not(target_arch = "wasm32"))]
@@ -113,12 +111,14 @@ async fn recent(api: Api, ReadRecent { peer, limit }: ReadRecent) -> Reply<Items
     Ok(entries(api.output(view::Recent { peer, limit }).await?))
 }
 
+/// Handles `GET /v1/verify`.
 async fn verify(api: Api, VerifyLogs { peer }: VerifyLogs) -> Reply<VerifiedJson> {
     let verified = match peer {
         #[cfg(not(target_arch = "wasm32"))]
         None if api.is_company() => crate::listings::verify(&api).await?,
         peer => api.output(view::Verify { peer }).await?,
     };
+
     let (gaps, gaps_of) = verified.gaps.into_iter().map(line).unzip();
     let heads = verified
         .heads

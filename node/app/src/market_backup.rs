@@ -1,9 +1,9 @@
-//! Keeps a backup of a person's home at her markets: `/v1/backups/market`, and the task that renews
-//! it.
+//! Maintains a backup of a person's home at her markets: `/v1/backups/market`, and the task that
+//! renews it.
 //!
 //! A backup is called current only once its market has shown, since this start, that it has our
-//! last upload. What that upload holds is noted in a row, so a renewal that a crash or a closed app
-//! has prevented follows at the next start.
+//! last upload. What that upload holds is stored in a row, so a renewal that a crash or a closed
+//! app has prevented follows at the next start.
 
 mod plan;
 mod renewal;
@@ -39,9 +39,10 @@ use crate::server::{Api, Reply, Routes, rows::Row};
 
 /// Changes that follow each other within this time share one renewal.
 const SETTLES_IN: Duration = Duration::from_millis(500);
-/// The pause after a failure doubles from the first of these to the second, which is also that
-/// between two looks.
-const PAUSE: (Duration, Duration) = (Duration::from_secs(2), Duration::from_secs(3_600));
+/// The pause after a failure doubles, starting from this.
+const PAUSE_MIN: Duration = Duration::from_secs(2);
+/// The longest pause after a failure, which is also that between two rounds without one.
+const PAUSE_MAX: Duration = Duration::from_secs(3_600);
 /// The states of single markets, of which the first that any has is shown.
 const WORST_FIRST: [MarketBackupState; 6] = [
     MarketBackupState::Superseded,
@@ -52,7 +53,7 @@ const WORST_FIRST: [MarketBackupState; 6] = [
     MarketBackupState::Current,
 ];
 
-/// A restore deletes this row.
+/// Whether this home renews its backups. A restore deletes this row.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 struct IsRenewed(bool);
 
@@ -69,63 +70,64 @@ pub fn routes() -> Routes {
     )
 }
 
+/// Handles `GET /v1/backups/market`.
 pub async fn market_backup(api: Api, _: ShowMarketBackup) -> Reply<MarketBackupJson> {
     let plan = Plan::load(&api).await?;
     let targets = targets(&api, &plan).await?;
-    let mut shown = MarketBackupJson {
+    let leftovers = plan.leftovers(&targets);
+    let mut answer = MarketBackupJson {
         state: MarketBackupState::Off.into(),
         market: targets.first().map(ToString::to_string),
         last: None,
         also: Vec::new(),
         shortened: Vec::new(),
-        deleting: to_texts(
-            plan.leftovers(&targets)
-                .into_iter()
-                .map(|replica| replica.market),
-        ),
+        deleting: to_texts(leftovers.iter().map(|replica| &replica.market)),
     };
     if targets.is_empty() {
-        return Ok(shown);
+        return Ok(answer);
     }
     if !api.row::<IsRenewed>().await?.0 {
         return Ok(MarketBackupJson {
             state: MarketBackupState::Restored.into(),
-            ..shown
+            ..answer
         });
     }
 
     let work = api.kept::<Work>();
     let marks = Marks::of(&api).await?;
-    let state_at = |market: &MarketUrl| state(plan.find(market), work.finding(market), marks);
-    let states = Vec::from_iter(
-        targets
-            .iter()
-            .filter_map(|market| Some((state_at(market)?, market))),
-    );
+    let mut states = Vec::new();
+    for market in &targets {
+        if let Some(state) = state(plan.find(market), work.finding(market), marks) {
+            states.push((state, market));
+        }
+    }
     let worst = WORST_FIRST
         .iter()
         .find_map(|worst| states.iter().find(|(state, _)| state == worst));
-    let Some(&(state, market)) = worst else {
-        return Ok(shown);
+    let Some(&(worst_state, worst_market)) = worst else {
+        return Ok(answer);
     };
 
-    shown.state = state.into();
-    shown.market = Some(market.to_string());
-    let others = states
-        .iter()
-        .filter(|(state, other)| *state == MarketBackupState::Current && *other != market);
-    shown.also = to_texts(others.map(|(_, other)| other));
-    if !matches!(
-        work.finding(market),
-        Some(Finding::Lacking | Finding::Newer)
-    ) && let Some(stored) = plan
-        .find(market)
-        .and_then(|replica| replica.stored.as_ref())
-    {
-        shown.last = Some(Time(stored.at));
-        shown.shortened.clone_from(&stored.shortened);
+    answer.state = worst_state.into();
+    answer.market = Some(worst_market.to_string());
+    for &(state, market) in &states {
+        if state == MarketBackupState::Current && market != worst_market {
+            answer.also.push(market.to_string());
+        }
     }
-    Ok(shown)
+
+    let is_gone = matches!(
+        work.finding(worst_market),
+        Some(Finding::Lacking | Finding::Newer)
+    );
+    let stored = plan
+        .find(worst_market)
+        .and_then(|replica| replica.stored.as_ref());
+    if !is_gone && let Some(stored) = stored {
+        answer.last = Some(Time(stored.at));
+        answer.shortened.clone_from(&stored.shortened);
+    }
+    Ok(answer)
 }
 
 /// The state of the backup at one market, or `None` if that market keeps no backups.
@@ -150,17 +152,16 @@ fn state(
     })
 }
 
+/// Handles `POST /v1/backups/market`.
 async fn set_market_backup(api: Api, request: SetMarketBackup) -> Reply<MarketBackupJson> {
     if api.is_company() {
         return Err(NodeRefusal::MarketBackupOfCompany {}.into());
     }
 
     let mut chosen = Vec::new();
-    for typed in [request.market]
-        .into_iter()
-        .chain(request.also.unwrap_or_default())
-    {
-        chosen.push(MarketUrl::parse(&typed).ok_or(NodeRefusal::BadMarket {})?);
+    let further_markets = request.also.unwrap_or_default();
+    for text in std::iter::once(request.market).chain(further_markets) {
+        chosen.push(MarketUrl::parse(&text).ok_or(NodeRefusal::BadMarket {})?);
     }
 
     let chosen = chosen.into_iter().unique().collect_vec();
@@ -180,7 +181,8 @@ async fn set_market_backup(api: Api, request: SetMarketBackup) -> Reply<MarketBa
 /// the backup.
 async fn choose(api: &Api, chosen: Vec<MarketUrl>) -> Reply<()> {
     let work = api.kept::<Work>();
-    let _turn = work.turn.lock().await;
+    let _guard = work.turn.lock().await;
+
     let former = Plan::load(api).await?;
     let mut plan = Plan {
         chosen: chosen.clone(),
@@ -188,27 +190,9 @@ async fn choose(api: &Api, chosen: Vec<MarketUrl>) -> Reply<()> {
     };
     let targets = targets(api, &plan).await?;
     plan.take_over(&targets, api.now());
-    for market in &chosen {
-        let place = Place::at(api, market).await?;
-        if !place
-            .client
-            .about()
-            .await
-            .map_err(|error| error.at(market))?
-            .limits
-            .contains_key(BACKUP_LIMIT)
-        {
-            return Err(NodeRefusal::MarketKeepsNoBackups {
-                market: market.to_string(),
-            }
-            .into());
-        }
 
-        let found = place.version().await?;
-        let replica = plan.replica(market);
-        replica.version = replica.version.max(found.next_era());
-        replica.stored = None;
-        replica.too_large = None;
+    for market in &chosen {
+        begin_era(api, &mut plan, market).await?;
     }
 
     // The choice is stored first, so that the backup holds it and a crash leaves no backup that the
@@ -216,22 +200,9 @@ async fn choose(api: &Api, chosen: Vec<MarketUrl>) -> Reply<()> {
     plan.save(api).await?;
     let was_renewed = api.change_row(|row: &mut IsRenewed| row.0 = true).await?;
     work.forget_findings();
-    let first = &chosen[0];
-    let mut outcome = renewal::renew(api, &mut plan, first).await;
-    if work.finding(first) == Some(Finding::Newer) {
-        outcome = Err(NodeRefusal::MarketRefused {
-            market: first.to_string(),
-        }
-        .into());
-    } else if plan.replica(first).too_large.is_some() {
-        let mib = BACKUP_MAX_BYTES as u64 >> 20;
-        outcome = Err(NodeRefusal::MarketBackupTooLarge {
-            market: first.to_string(),
-            mib,
-        }
-        .into());
-    }
 
+    let first = &chosen[0];
+    let outcome = upload_first_backup(api, &mut plan, first).await;
     if let Err(failure) = &outcome {
         let mut restored = former;
         // Without an answer, the backup may have arrived all the same.
@@ -254,15 +225,62 @@ async fn choose(api: &Api, chosen: Vec<MarketUrl>) -> Reply<()> {
     outcome
 }
 
+/// Checks that a market stores backups, and raises our version above the one that it has.
+async fn begin_era(api: &Api, plan: &mut Plan, market: &MarketUrl) -> Reply<()> {
+    let slot = Place::at(api, market).await?;
+    let about = slot
+        .client
+        .about()
+        .await
+        .map_err(|error| error.at(market))?;
+    if !about.limits.contains_key(BACKUP_LIMIT) {
+        return Err(NodeRefusal::MarketKeepsNoBackups {
+            market: market.to_string(),
+        }
+        .into());
+    }
+
+    let remote_version = slot.version().await?;
+    let replica = plan.replica(market);
+    replica.version = replica.version.max(remote_version.next_era());
+    replica.stored = None;
+    replica.too_large = None;
+    Ok(())
+}
+
+/// Like a renewal, but it is also an error if the market has a newer backup, or the home is too
+/// large.
+async fn upload_first_backup(api: &Api, plan: &mut Plan, market: &MarketUrl) -> Reply<()> {
+    let outcome = renewal::renew(api, plan, market).await;
+
+    if api.kept::<Work>().finding(market) == Some(Finding::Newer) {
+        return Err(NodeRefusal::MarketRefused {
+            market: market.to_string(),
+        }
+        .into());
+    }
+    if plan.replica(market).too_large.is_some() {
+        return Err(NodeRefusal::MarketBackupTooLarge {
+            market: market.to_string(),
+            mib: BACKUP_MAX_BYTES as u64 >> 20,
+        }
+        .into());
+    }
+    outcome
+}
+
+/// Handles `POST /v1/backups/market/stop`.
 async fn stop_market_backup(api: Api, _: StopMarketBackup) -> Reply<MarketBackupJson> {
     api.to_its_end(|api| async move { stop(&api).await })
         .await?;
     market_backup(api, ShowMarketBackup::new()).await
 }
 
+/// Stops renewing the backups, and deletes them at the markets that answer.
 async fn stop(api: &Api) -> Reply<()> {
     let work = api.kept::<Work>();
-    let _turn = work.turn.lock().await;
+    let _guard = work.turn.lock().await;
+
     let mut plan = Plan::load(api).await?;
     if !api.row::<IsRenewed>().await?.0 {
         // A restored home removes the backup of the home that it replaces, which may have renewed
@@ -292,23 +310,25 @@ pub fn check_again(api: &Api) {
 pub async fn keep_renewing(api: Api) {
     let mut changes = api.event_buffer().changes.own();
     let work = api.kept::<Work>();
-    let mut pause = PAUSE.0;
+    let mut backoff = PAUSE_MIN;
     let renewing = async {
         while !api.is_company() {
-            let turn = work.turn.lock().await;
+            let guard = work.turn.lock().await;
             let outcome = tend(&api).await;
-            drop(turn);
+            drop(guard);
 
-            pause = if outcome.is_ok() {
-                PAUSE.0
+            let mut wait = if outcome.is_ok() {
+                backoff = PAUSE_MIN;
+                PAUSE_MAX
             } else {
-                (2 * pause).min(PAUSE.1)
+                backoff = (2 * backoff).min(PAUSE_MAX);
+                backoff
             };
-            let mut wait = if outcome.is_ok() { PAUSE.1 } else { pause };
             let paced_for = work.paced_for(api.now());
             if !paced_for.is_zero() {
                 wait = wait.min(paced_for);
             }
+
             api.system().timeout(wait, changes.changed()).await;
             api.system().sleep(SETTLES_IN).await;
             changes.mark_unchanged();
@@ -317,8 +337,8 @@ pub async fn keep_renewing(api: Api) {
     api.until_stopped(renewing).await;
 }
 
-/// Does what is due at every market. A market that fails keeps no other from its turn. The caller
-/// holds [`Work::turn`].
+/// Renews or deletes what is due at every market. One that fails does not hold up the others. The
+/// caller holds [`Work::turn`].
 async fn tend(api: &Api) -> Reply<()> {
     // A locked node can't read its row, and is woken when it is unlocked.
     let Ok(mut plan) = Plan::load(api).await else {
@@ -338,12 +358,9 @@ async fn tend(api: &Api) -> Reply<()> {
         .and(outcome)
 }
 
+/// The markets that should have a backup now.
 async fn targets(api: &Api, plan: &Plan) -> Reply<Vec<MarketUrl>> {
-    let ours = api
-        .output(Markets::List)
-        .await?
-        .into_iter()
-        .map(|market| market.url)
-        .collect_vec();
-    Ok(plan.targets(&ours))
+    let markets = api.output(Markets::List).await?;
+    let own_markets = markets.into_iter().map(|market| market.url).collect_vec();
+    Ok(plan.targets(&own_markets))
 }

@@ -8,8 +8,8 @@ use allod_api::{
 use allod_core::{domain_file::key_text, failure::NodeRefusal, market::client::MarketError};
 use allod_protocol::{
     model::{
-        address::any_is_open_to_all, limits::MARKETS_MAX, market::MarketUrl, refusal::Refusal,
-        time::Timestamp,
+        address::any_is_open_to_all, id::RelationshipId, limits::MARKETS_MAX, market::MarketUrl,
+        refusal::Refusal, time::Timestamp,
     },
     operations::{
         customer_list::Label,
@@ -46,6 +46,7 @@ pub fn routes() -> Routes {
     )
 }
 
+/// A problem with the English text of its message.
 pub fn problem_json(id: &str, at: Timestamp) -> ProblemJson {
     ProblemJson {
         id: id.into(),
@@ -55,29 +56,29 @@ pub fn problem_json(id: &str, at: Timestamp) -> ProblemJson {
     }
 }
 
-/// Whether calls to this peer fail, and only a market that we do not use could help. One that gives
-/// out only this machine's own addresses is here, or never wanted to be called.
+/// Whether calls to this peer fail, and only a market that we do not use could help.
+///
+/// `is_local` says that the peer gives out only this machine's own addresses. It then runs here, or
+/// never wanted to be called.
 #[must_use]
-pub fn needs_market(peer: &PeerView, is_here: bool) -> bool {
-    let has_other = !peer.other_markets.is_empty();
-    // One that we have left still has to hear of it.
-    let has_not_heard = peer.state == PeerState::Closed && peer.queued > 0 && has_other;
-    if peer.state != PeerState::Paired && !has_not_heard
-        || peer.online
-        || peer.unrecognised.is_some()
-    {
+pub fn needs_market(peer: &PeerView, is_local: bool) -> bool {
+    let has_other_markets = !peer.other_markets.is_empty();
+    // A peer that we have left still has to be notified of that.
+    let awaits_farewell = peer.state == PeerState::Closed && peer.queued > 0 && has_other_markets;
+    let must_be_reached = peer.state == PeerState::Paired || awaits_farewell;
+    if !must_be_reached || peer.online || peer.unrecognised.is_some() {
         return false;
     }
 
     // A company is meant to be online, so an address or a market at which it does not answer is no
-    // way to it.
+    // route to it.
     let is_failing = peer.last_problem.is_some();
-    if is_failing && has_other && peer.kind == Some(NodeKind::Vendor) {
+    if is_failing && has_other_markets && peer.kind == Some(NodeKind::Vendor) {
         return true;
     }
 
-    let has_way = !peer.markets.is_empty() || any_is_open_to_all(&peer.addresses);
-    !has_way && (is_failing && !is_here || has_other)
+    let has_route = !peer.markets.is_empty() || any_is_open_to_all(&peer.addresses);
+    !has_route && (has_other_markets || (is_failing && !is_local))
 }
 
 /// What this node can call.
@@ -104,30 +105,21 @@ pub fn offers_markets(peer: &PeerView, dials: Dials) -> bool {
     is_needed && !is_direct && peer.kind == Some(NodeKind::Vendor) && !peer.other_markets.is_empty()
 }
 
-pub fn domain_json(
-    Standing {
-        domain,
-        key,
-        state,
-        checked,
-        ..
-    }: Standing,
-) -> DomainJson {
+/// The domain that a peer names, and how its check went.
+pub fn domain_json(standing: Standing) -> DomainJson {
     DomainJson {
-        name: domain,
-        key: key_text(&key),
-        state: state.into(),
-        checked: checked.map(Time),
+        name: standing.domain,
+        key: key_text(&standing.key),
+        state: standing.state.into(),
+        checked: standing.checked.map(Time),
     }
 }
 
 /// A peer, with the fields that `From` leaves empty.
 pub fn peer_json(api: &Api, mut peer: PeerView) -> PeerJson {
     let only_here = api.host.hooks.only_here;
-    let needs_market = needs_market(
-        &peer,
-        only_here.is_some_and(|only_here| only_here(&peer.addresses)),
-    );
+    let is_local = only_here.is_some_and(|only_here| only_here(&peer.addresses));
+    let needs_market = needs_market(&peer, is_local);
 
     // Only a node that calls addresses has that hook.
     let dials = if only_here.is_some() {
@@ -135,15 +127,11 @@ pub fn peer_json(api: &Api, mut peer: PeerView) -> PeerJson {
     } else {
         Dials::OnlyMarkets
     };
-    let mut offered_markets = Vec::new();
-    if needs_market || offers_markets(&peer, dials) {
-        offered_markets.extend(
-            peer.other_markets
-                .iter()
-                .take(MARKETS_MAX)
-                .map(ToString::to_string),
-        );
-    }
+    let offered_markets = if needs_market || offers_markets(&peer, dials) {
+        to_texts(peer.other_markets.iter().take(MARKETS_MAX))
+    } else {
+        Vec::new()
+    };
 
     let last_problem = peer.last_problem.map(|(id, at)| problem_json(id, at));
     PeerJson {
@@ -155,11 +143,11 @@ pub fn peer_json(api: &Api, mut peer: PeerView) -> PeerJson {
     }
 }
 
+/// Handles `GET /v1/peers`.
 async fn peers(api: Api, _: ListPeers) -> Reply<Items<PeerJson>> {
     if !api.is_company() {
-        return Ok(api
-            .output(command::Peers {})
-            .await?
+        let peers = api.output(command::Peers {}).await?;
+        return Ok(peers
             .into_iter()
             .map(|peer| peer_json(&api, peer))
             .collect());
@@ -168,23 +156,31 @@ async fn peers(api: Api, _: ListPeers) -> Reply<Items<PeerJson>> {
     let mut peers = Vec::<PeerJson>::new();
     let mut after = None;
     loop {
-        let page = api
-            .output(command::SomePeers {
-                after,
-                limit: PEERS_PER_STEP,
-            })
-            .await?;
-        after = page.get(PEERS_PER_STEP - 1).map(|last| last.id);
+        let (page, next) = load_page_of_peers(&api, after).await?;
+        after = next;
         peers.extend(page.into_iter().map(|peer| peer_json(&api, peer)));
         if after.is_none() {
-            peers.sort_by(|one, other| one.peer.cmp(&other.peer));
+            peers.sort_by(|left, right| left.peer.cmp(&right.peer));
             return Ok(Items::all(peers));
         }
     }
 }
 
+/// The peers that follow `after` in the order of their ids, and the cursor of the next page if
+/// there may be one.
+async fn load_page_of_peers(
+    api: &Api,
+    after: Option<RelationshipId>,
+) -> Reply<(Vec<PeerView>, Option<RelationshipId>)> {
+    let limit = PEERS_PER_STEP;
+    let page = api.output(command::SomePeers { after, limit }).await?;
+    let next = page.get(limit - 1).map(|last| last.id);
+    Ok((page, next))
+}
+
+/// Handles `GET /v1/untold`.
 async fn untold(api: Api, _: ListUntold) -> Reply<Items<UntoldPeerJson>> {
-    let all = match api.host.kind {
+    let peers = match api.host.kind {
         #[cfg(not(target_arch = "wasm32"))]
         allod_core::kind::KindWord::Vendor => crate::listings::all(&api, view::stepwise::Untold)
             .await?
@@ -192,7 +188,7 @@ async fn untold(api: Api, _: ListUntold) -> Reply<Items<UntoldPeerJson>> {
             .collect(),
         _ => api.output(AllUntold).await?,
     };
-    Ok(all
+    Ok(peers
         .into_iter()
         .map(|(peer, untold)| UntoldPeerJson {
             peer,
@@ -201,6 +197,7 @@ async fn untold(api: Api, _: ListUntold) -> Reply<Items<UntoldPeerJson>> {
         .collect())
 }
 
+/// Handles `GET /v1/changes`.
 async fn changes(api: Api, request: ListChanges) -> Reply<ChangesJson> {
     let (revision, changed) = api.event_buffer().changes.after(request.after);
     Ok(ChangesJson {
@@ -210,10 +207,12 @@ async fn changes(api: Api, request: ListChanges) -> Reply<ChangesJson> {
     })
 }
 
+/// Handles `GET /v1/peers/{name}`.
 pub(crate) async fn peer(api: Api, ShowPeer { name }: ShowPeer) -> Reply<PeerJson> {
     Ok(peer_json(&api, api.output(command::Peer { name }).await?))
 }
 
+/// Handles `POST /v1/peers/{name}/account`.
 async fn peer_account(
     api: Api,
     SetPeerAccount { name, account }: SetPeerAccount,
@@ -222,6 +221,7 @@ async fn peer_account(
     peer(api, ShowPeer::new(id.long())).await
 }
 
+/// Handles `POST /v1/peers/{name}/customer`.
 async fn peer_customer(
     api: Api,
     SetPeerCustomer { name, customer }: SetPeerCustomer,
@@ -230,6 +230,7 @@ async fn peer_customer(
     peer(api, ShowPeer::new(id.long())).await
 }
 
+/// Handles `POST /v1/peers/{name}/markets`.
 async fn follow_markets(
     api: Api,
     FollowMarkets { name, markets }: FollowMarkets,
@@ -239,10 +240,9 @@ async fn follow_markets(
         .map(|market| MarketUrl::parse(market))
         .collect();
     let markets = markets.ok_or(NodeRefusal::BadMarket {})?;
-    let offered = api
-        .output(command::Peer { name: name.clone() })
-        .await?
-        .other_markets;
+
+    let peer_view = api.output(command::Peer { name: name.clone() }).await?;
+    let offered = peer_view.other_markets;
     if let Some(other) = markets.iter().find(|market| !offered.contains(market)) {
         return Err(Refusal::NoSuchMarket {
             market: other.to_string(),
@@ -277,11 +277,10 @@ async fn allowed_markets(api: &Api, mut markets: Vec<MarketUrl>) -> Reply<Vec<Ma
         clients.push(ours::client(api, market).await?);
     }
 
-    let calls = Vec::from_iter(
-        clients
-            .iter()
-            .map(|client| client.about_within(ours::WAIT_MAX)),
-    );
+    let calls: Vec<_> = clients
+        .iter()
+        .map(|client| client.about_within(ours::WAIT_MAX))
+        .collect();
     let mut allowed = Vec::new();
     for (market, answer) in markets.iter().zip(join_all(calls).await) {
         if !matches!(answer, Err(MarketError::NotAllowed)) {
@@ -295,44 +294,41 @@ async fn allowed_markets(api: &Api, mut markets: Vec<MarketUrl>) -> Reply<Vec<Ma
     }
 }
 
+/// Handles `POST /v1/sync`.
 async fn sync(api: Api, request: SyncPeers) -> Reply<Items<PeerJson>> {
     #[cfg(not(target_arch = "wasm32"))]
     if api.is_company() && request.peer.is_none() {
-        let mut peers = Vec::<PeerJson>::new();
-        let mut after = None;
-        loop {
-            let page = api
-                .output(command::SomePeers {
-                    after,
-                    limit: PEERS_PER_STEP,
-                })
-                .await?;
-            after = page.get(PEERS_PER_STEP - 1).map(|last| last.id);
-            for peer in page {
-                let synced = api
-                    .find(command::Sync {
-                        peer: Some(peer.id.long()),
-                    })
-                    .await?;
-                peers.extend(
-                    synced
-                        .into_iter()
-                        .flatten()
-                        .map(|peer| peer_json(&api, peer)),
-                );
-            }
-
-            if after.is_none() {
-                return Ok(Items::all(peers));
-            }
-        }
+        return Ok(Items::all(sync_customers(&api).await?));
     }
-    Ok(api
-        .output(command::Sync { peer: request.peer })
-        .await?
+
+    let peers = api.output(command::Sync { peer: request.peer }).await?;
+    Ok(peers
         .into_iter()
         .map(|peer| peer_json(&api, peer))
         .collect())
+}
+
+/// Tries to reach each customer in a step of its own, so that others are served in between.
+#[cfg(not(target_arch = "wasm32"))]
+async fn sync_customers(api: &Api) -> Reply<Vec<PeerJson>> {
+    let mut customers = Vec::new();
+    let mut after = None;
+    loop {
+        let (page, next) = load_page_of_peers(api, after).await?;
+        for customer in page {
+            // The customer may have been removed since the page was read.
+            let sync = command::Sync {
+                peer: Some(customer.id.long()),
+            };
+            let synced = api.find(sync).await?.unwrap_or_default();
+            customers.extend(synced.into_iter().map(|peer| peer_json(api, peer)));
+        }
+
+        after = next;
+        if after.is_none() {
+            return Ok(customers);
+        }
+    }
 }
 
 /// Everything that the person lends or has lent, to one peer or to all.

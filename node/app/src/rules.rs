@@ -39,65 +39,60 @@ fn texts(selectors: &[Selector]) -> Vec<String> {
     selectors.iter().map(Selector::text).collect()
 }
 
-fn shown(
-    View {
-        id,
-        rule,
-        name,
-        lends,
-        waiting,
-    }: View,
-    outcomes: &[RuleOutcome],
-) -> RuleJson {
+/// A rule, with how often and when it has answered. `outcomes` are those of all rules, newest
+/// first.
+fn shown(view: View, outcomes: &[RuleOutcome]) -> RuleJson {
     let outcomes: Vec<&RuleOutcome> = outcomes
         .iter()
-        .filter(|outcome| outcome.rule == id)
+        .filter(|outcome| outcome.rule == view.id)
         .collect();
+    let action = if view.rule.lends {
+        RuleAction::Lend
+    } else {
+        RuleAction::Refuse
+    };
+    let waiting = view.waiting.into_iter().map(|(ask, peer)| RuleWaitingJson {
+        ask: ask.long(),
+        peer,
+    });
+
     RuleJson {
-        rule: id,
-        action: if rule.lends {
-            RuleAction::Lend
-        } else {
-            RuleAction::Refuse
-        },
-        relationship: rule.peer,
-        who: name,
-        purposes: rule.purposes,
-        what: rule.things,
-        selectors: texts(&lends),
+        rule: view.id,
+        action,
+        relationship: view.rule.peer,
+        who: view.name,
+        purposes: view.rule.purposes,
+        what: view.rule.things,
+        selectors: texts(&view.lends),
         answered: outcomes.len() as u64,
         last: outcomes.first().map(|outcome| Time(outcome.at)),
         last_peer: outcomes.first().map(|outcome| outcome.peer.clone()),
-        waiting: waiting
-            .into_iter()
-            .map(|(ask, peer)| RuleWaitingJson {
-                ask: ask.long(),
-                peer,
-            })
-            .collect(),
+        waiting: waiting.collect(),
     }
 }
 
-async fn add_rule(api: Api, new: AddRule) -> Reply<RuleJson> {
-    let purposes = new
+/// Handles `POST /v1/rules`.
+async fn add_rule(api: Api, request: AddRule) -> Reply<RuleJson> {
+    let purposes = request
         .purposes
         .iter()
         .map(|word| read_purpose(word).map(|purpose| purpose.to_string()));
     let purposes = purposes.collect::<Reply<_>>()?;
-    let peer = match new.who {
+    let peer = match request.who {
         Some(name) => Some(petname(&api, name).await?),
         None => None,
     };
 
     let rule = Rule {
-        lends: new.action == RuleAction::Lend,
+        lends: request.action == RuleAction::Lend,
         peer,
         purposes,
-        things: new.what,
+        things: request.what,
     };
     Ok(shown(api.output(rules::Add(rule)).await?, &[]))
 }
 
+/// Handles `GET /v1/rules`.
 async fn list_rules(api: Api, _: ListRules) -> Reply<Items<RuleJson>> {
     let (views, outcomes) = api.output(rules::List).await?;
     Ok(views
@@ -106,6 +101,7 @@ async fn list_rules(api: Api, _: ListRules) -> Reply<Items<RuleJson>> {
         .collect())
 }
 
+/// Handles `POST /v1/rules/{id}/remove`.
 async fn remove_rule(api: Api, RemoveRule { id }: RemoveRule) -> Reply<DoneJson> {
     let (views, _) = api.output(rules::List).await?;
     if views.iter().all(|view| view.id != id) {
@@ -116,13 +112,12 @@ async fn remove_rule(api: Api, RemoveRule { id }: RemoveRule) -> Reply<DoneJson>
         .into());
     }
 
-    api.run(command::Remove {
-        path: path(&format!("rule/{id}"))?,
-    })
-    .await?;
+    let record = path(&format!("rule/{id}"))?;
+    api.run(command::Remove { path: record }).await?;
     Ok(DoneJson::done())
 }
 
+/// Handles `GET /v1/rules/candidates`.
 async fn rule_candidates(api: Api, _: ListRuleCandidates) -> Reply<Items<RuleCandidateJson>> {
     let companies = api.output(rules::Lendable).await?.into_iter();
     Ok(companies
@@ -133,25 +128,30 @@ async fn rule_candidates(api: Api, _: ListRuleCandidates) -> Reply<Items<RuleCan
         .collect())
 }
 
+/// Handles `GET /v1/rules/loans`.
 async fn rule_loans(api: Api, _: ListRuleLoans) -> Reply<Items<RuleLoanJson>> {
     let (_, outcomes) = api.output(rules::List).await?;
     let now = api.now();
-    let loan = |RuleOutcome {
-                    at, peer, unseen, ..
-                }| {
-        unseen.map(|grant| RuleLoanJson {
+
+    let mut grants = Vec::new();
+    for outcome in outcomes {
+        let Some(grant) = outcome.unseen else {
+            continue;
+        };
+        grants.push(RuleLoanJson {
             grant: grant.shown.long(),
-            selectors: texts(&grant.view(&peer, now, None).selectors),
-            peer,
+            selectors: texts(&grant.view(&outcome.peer, now, None).selectors),
+            peer: outcome.peer,
             purpose: grant.purpose.to_string(),
-            at: Time(at),
+            at: Time(outcome.at),
             until: grant.not_after.and_then(Time::unless_never),
             active: grant.is_active(now),
-        })
-    };
-    Ok(outcomes.into_iter().filter_map(loan).collect())
+        });
+    }
+    Ok(Items::all(grants))
 }
 
+/// Handles `POST /v1/grants/{id}/keep`.
 async fn keep_rule_loan(api: Api, KeepRuleLoan { id }: KeepRuleLoan) -> Reply<DoneJson> {
     api.run(rules::Seen(id)).await?;
     Ok(DoneJson::done())

@@ -3,7 +3,7 @@
 mod lent;
 
 use allod_api::{FoundJson, Items, Search, Time, Word, convert_all};
-use allod_core::index::SearchHit;
+use allod_search::SearchHit;
 
 use self::lent::LentSearch;
 use crate::{
@@ -19,30 +19,20 @@ pub fn routes() -> Routes {
     routes!("records", [search])
 }
 
-fn found_json(
-    SearchHit {
-        path,
-        record,
-        beside,
-        value,
-        value_type,
-        at,
-        source,
-    }: SearchHit,
-) -> FoundJson {
-    let at = Time(read_time(&at).unwrap_or_default());
+fn found_json(hit: SearchHit) -> FoundJson {
     FoundJson {
-        path,
-        record,
-        beside,
-        value,
-        r#type: Word::parse(&value_type),
-        at,
-        source,
+        path: hit.path,
+        record: hit.record,
+        beside: hit.beside,
+        value: hit.value,
+        r#type: Word::parse(&hit.value_type),
+        at: Time(read_time(&hit.at).unwrap_or_default()),
+        source: hit.source,
         peer: None,
     }
 }
 
+/// Handles `GET /v1/search`.
 async fn search(api: Api, request: Search) -> Reply<Items<FoundJson>> {
     let text = request.q;
     let kind = request.kind.as_deref().map(read_kind).transpose()?;
@@ -50,33 +40,28 @@ async fn search(api: Api, request: Search) -> Reply<Items<FoundJson>> {
     let limit = request.limit.unwrap_or(50).min(FOUND_MAX);
     let skip = request.after.unwrap_or(0);
     let end = skip.saturating_add(limit);
+
     let (items, has_more) = if let Some(peer) = request.from {
-        let (found, has_more) = LentSearch {
+        let search = LentSearch {
             peer,
             text,
             kind,
             purpose,
             after: None,
-        }
-        .read(&api, skip, limit)
-        .await?;
+        };
+        let (found, has_more) = search.read(&api, skip, limit).await?;
         (convert_all(found), has_more)
     } else {
         let kind = kind.map(|kind| kind.to_string());
-        let found = with_index(&api, move |index| {
-            index.search(&text, kind.as_deref(), end.saturating_add(1))
+        // One more hit shows whether another page follows.
+        let hits_max = end.saturating_add(1);
+        let hits = with_index(&api, move |index| {
+            index.search(&text, kind.as_deref(), hits_max)
         })
         .await?;
-        let has_more = found.len() > end;
-        (
-            found
-                .into_iter()
-                .take(end)
-                .skip(skip)
-                .map(found_json)
-                .collect(),
-            has_more,
-        )
+        let has_more = hits.len() > end;
+        let items = hits.into_iter().take(end).skip(skip).map(found_json);
+        (items.collect(), has_more)
     };
 
     Ok(Items {

@@ -93,6 +93,7 @@ pub struct Host {
 #[derive(Clone)]
 pub struct Api {
     pub(crate) host: Arc<Host>,
+    /// The in-memory state of each feature, by its type.
     kept: Arc<Mutex<Extensions>>,
     /// The employee or the key whose request it serves.
     actor: Option<Actor>,
@@ -113,20 +114,19 @@ impl Api {
 
     /// Runs a command in the engine. Returns its output, and who has received what it wrote.
     pub async fn run<C: Command>(&self, command: C) -> Result<Answer<C::Output>, Failure> {
-        typed(
-            self.system()
-                .run_erased(self.attributed(command.erase()))
-                .await?,
-        )
+        let command = self.attributed(command.erase());
+        typed(self.system().run_erased(command).await?)
     }
 
     /// Adds who gives the command, and what its changes also write.
-    fn attributed(&self, command: AnyCommand) -> AnyCommand {
-        let command = self.actor.iter().cloned().fold(command, AnyCommand::by);
-        self.rider
-            .iter()
-            .filter_map(Weak::upgrade)
-            .fold(command, AnyCommand::riding)
+    fn attributed(&self, mut command: AnyCommand) -> AnyCommand {
+        if let Some(actor) = &self.actor {
+            command = command.by(actor.clone());
+        }
+        if let Some(rider) = self.rider.as_ref().and_then(Weak::upgrade) {
+            command = command.riding(rider);
+        }
+        command
     }
 
     /// The id of the login whose request this is.
@@ -155,21 +155,20 @@ impl Api {
     /// Reads all pages of a listing, each in its own step.
     pub async fn list_all<T, C: Command<Output = Listing<T>>>(
         &self,
-        command: impl Fn(Page) -> C,
+        make_command: impl Fn(Page) -> C,
     ) -> Reply<Vec<T>> {
-        let mut all = Vec::new();
+        let mut items = Vec::new();
         let mut after = None;
         loop {
-            let listing = self
-                .output(command(Page {
-                    limit: PAGE_MAX,
-                    after,
-                }))
-                .await?;
-            all.extend(listing.items);
+            let page = Page {
+                limit: PAGE_MAX,
+                after,
+            };
+            let listing = self.output(make_command(page)).await?;
+            items.extend(listing.items);
             after = listing.next;
             if after.is_none() {
-                return Ok(all);
+                return Ok(items);
             }
         }
     }
@@ -188,6 +187,7 @@ impl Api {
         self.system().to_its_end(work(self.clone())).await
     }
 
+    /// The engine, the clock and the threads of this platform.
     pub fn system(&self) -> &Arc<dyn System> {
         &self.host.system
     }
@@ -205,10 +205,12 @@ impl Api {
         self.host.platform
     }
 
+    /// The home directory.
     pub fn home(&self) -> &Path {
         &self.host.home
     }
 
+    /// The cached clients of markets.
     pub fn markets(&self) -> &Clients {
         &self.host.markets
     }
@@ -217,6 +219,7 @@ impl Api {
         Arc::clone(&self.host.event_buffer)
     }
 
+    /// A flag that becomes true when the node stops.
     pub fn stopping(&self) -> Receiver<bool> {
         self.host.stopping.clone()
     }
@@ -239,18 +242,14 @@ impl FromRequestParts<Self> for Api {
     /// The gateway puts the actor among the extensions of each call, so a program's header never
     /// counts.
     async fn from_request_parts(parts: &mut Parts, api: &Self) -> Result<Self, ApiError> {
-        let actor = match (
-            parts.extensions.get::<Actor>(),
-            parts.headers.get(LOGIN_HEADER),
-        ) {
-            (None, Some(id)) => Some(Actor::login(
-                id.to_str()
-                    .ok()
-                    .and_then(LoginId::whole)
-                    .ok_or(Refusal::LoginRefused {})?,
-            )),
-            (actor, _) => actor.cloned(),
-        };
+        let mut actor = parts.extensions.get::<Actor>().cloned();
+        if actor.is_none()
+            && let Some(header) = parts.headers.get(LOGIN_HEADER)
+        {
+            let login = header.to_str().ok().and_then(LoginId::whole);
+            actor = Some(Actor::login(login.ok_or(Refusal::LoginRefused {})?));
+        }
+
         Ok(Self {
             actor,
             rider: parts.extensions.get().cloned(),
@@ -259,6 +258,7 @@ impl FromRequestParts<Self> for Api {
     }
 }
 
+/// The beginning of a request's path, which is short enough for an error message.
 pub fn shown(uri: &Uri) -> String {
     uri.path().chars().take(128).collect()
 }

@@ -80,6 +80,7 @@ impl Others {
         self.own
     }
 
+    /// Whether there is no other shard to ask.
     pub const fn is_empty(&self) -> bool {
         self.clients.is_empty()
     }
@@ -144,57 +145,68 @@ impl Others {
             return own;
         }
 
-        let mut at = Positions::read(page.after.as_deref());
-        let url = self.url().with("limit", &page.limit.to_string());
-        let from = |shard| {
-            url.clone()
-                .with_some("after", at.0.get(&shard).map(String::as_str))
-        };
-        let mut pages = self
-            .gather::<Items<T>>(|shard| Some(("GET", from(shard), None)))
-            .await;
-        pages.iter_mut().for_each(|(shard, page)| {
-            page.items
-                .iter_mut()
-                .for_each(|item| item.set_shard(*shard))
-        });
+        let mut positions = Positions::read(page.after.as_deref());
+        let mut pages = self.fetch_pages(&positions, page.limit).await;
         pages.push((self.own, own));
-        let has_more = pages.iter().any(|(_, page)| page.next.is_some());
-        let mut rests = Vec::from_iter(
-            pages
-                .into_iter()
-                .map(|(shard, page)| (shard, VecDeque::from(page.items))),
-        );
-        let mut items = Vec::new();
+        let has_later_pages = pages.iter().any(|(_, page)| page.next.is_some());
 
-        while items.len() < page.limit
-            && let Some((shard, rest)) = rests
+        let mut queues: Vec<(u8, VecDeque<T>)> = pages
+            .into_iter()
+            .map(|(shard, page)| (shard, page.items.into()))
+            .collect();
+        let mut items = Vec::new();
+        while items.len() < page.limit {
+            let first_in_order = queues
                 .iter_mut()
-                .filter(|(_, rest)| !rest.is_empty())
-                .min_by_key(|(_, rest)| order(&rest[0]))
-        {
-            at.0.insert(*shard, rest[0].id().to_owned());
-            items.extend(rest.pop_front());
+                .filter(|(_, queue)| !queue.is_empty())
+                .min_by_key(|(_, queue)| order(&queue[0]));
+            let Some((shard, queue)) = first_in_order else {
+                break;
+            };
+            positions.0.insert(*shard, queue[0].id().to_owned());
+            items.extend(queue.pop_front());
         }
 
+        let has_more = has_later_pages || queues.iter().any(|(_, queue)| !queue.is_empty());
         Items {
             items,
-            next: (has_more || rests.iter().any(|(_, rest)| !rest.is_empty()))
-                .then(|| at.written()),
+            next: has_more.then(|| positions.written()),
         }
+    }
+
+    /// Fetches the page of each other shard that follows its position.
+    async fn fetch_pages<T: Listed>(
+        &self,
+        positions: &Positions,
+        limit: usize,
+    ) -> Vec<(u8, Items<T>)> {
+        let url = self.url().with("limit", &limit.to_string());
+        let request_for = |shard| {
+            let after = positions.0.get(&shard).map(String::as_str);
+            Some(("GET", url.clone().with_some("after", after), None))
+        };
+
+        let mut pages = self.gather::<Items<T>>(request_for).await;
+        for (shard, page) in &mut pages {
+            for item in &mut page.items {
+                item.set_shard(*shard);
+            }
+        }
+        pages
     }
 
     /// The request's path and parameters, except those of paging.
     fn url(&self) -> Url {
-        let kept = self
-            .parameters
-            .iter()
-            .filter(|(name, _)| name != "limit" && name != "after");
-        kept.fold(Url::new(&self.path), |url, (name, value)| {
-            url.with(name, value)
-        })
+        let mut url = Url::new(&self.path);
+        for (name, value) in &self.parameters {
+            if name != "limit" && name != "after" {
+                url = url.with(name, value);
+            }
+        }
+        url
     }
 
+    /// Calls the shards at once, and returns their answers. One that fails is recorded as missing.
     /// `request` gives the method, URL and body for each shard that is asked.
     async fn gather<'m, T: DeserializeOwned>(
         &self,
@@ -212,17 +224,15 @@ impl Others {
             calls.push(client.exchange(method, url, body, IMPORT_DEADLINE));
         }
 
-        let answers = join_all(calls).await.into_iter().zip(shards);
-        let read = answers.filter_map(|(answer, shard)| {
-            Some((
-                shard,
-                answer
-                    .and_then(allod_client::read)
-                    .inspect_err(|_| self.missing.add(shard))
-                    .ok()?,
-            ))
-        });
-        read.collect()
+        let outcomes = join_all(calls).await;
+        let mut answers = Vec::new();
+        for (shard, outcome) in shards.into_iter().zip(outcomes) {
+            match outcome.and_then(allod_client::read) {
+                Ok(answer) => answers.push((shard, answer)),
+                Err(_) => self.missing.add(shard),
+            }
+        }
+        answers
     }
 }
 
@@ -239,21 +249,27 @@ pub trait Listed: DeserializeOwned {
 pub struct Positions(pub BTreeMap<u8, String>);
 
 impl Positions {
-    /// A shard that the cursor does not name starts from its first item.
+    /// Parses a cursor. A shard that it does not name starts from its first item.
     pub fn read(cursor: Option<&str>) -> Self {
-        let pairs = cursor
-            .unwrap_or_default()
-            .split(',')
-            .filter_map(|pair| pair.split_once(':'));
-        Self(
-            pairs
-                .filter_map(|(shard, at)| Some((shard.parse().ok()?, at.to_owned())))
-                .collect(),
-        )
+        let mut positions = BTreeMap::new();
+        for pair in cursor.unwrap_or_default().split(',') {
+            if let Some((shard, position)) = pair.split_once(':')
+                && let Ok(shard) = shard.parse()
+            {
+                positions.insert(shard, position.to_owned());
+            }
+        }
+        Self(positions)
     }
 
+    /// The cursor as a caller gets it.
     pub fn written(&self) -> String {
-        Vec::from_iter(self.0.iter().map(|(shard, at)| format!("{shard}:{at}"))).join(",")
+        let pairs: Vec<String> = self
+            .0
+            .iter()
+            .map(|(shard, position)| format!("{shard}:{position}"))
+            .collect();
+        pairs.join(",")
     }
 }
 

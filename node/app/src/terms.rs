@@ -18,23 +18,24 @@ use crate::server::{Api, Reply};
 pub async fn lend<C: Command>(
     api: &Api,
     loan: Loan,
-    named: Option<String>,
+    terms_name: Option<String>,
     selectors: &[Selector],
-    command: impl Fn() -> C,
+    make_command: impl Fn() -> C,
 ) -> Reply<Answer<C::Output>> {
-    let unstored = match api.host.hooks.before_lending {
+    let computed_answers = match api.host.hooks.before_lending {
         Some(supply) => Some(supply(api, selectors).await?),
         None => None,
     };
-    let run = || match unstored.clone() {
-        Some(values) => api.run(WithAnswers(values, command())).left_future(),
-        None => api.run(command()).right_future(),
+    let run = || match computed_answers.clone() {
+        Some(values) => api.run(WithAnswers(values, make_command())).left_future(),
+        None => api.run(make_command()).right_future(),
     };
+
     match run().await {
         Err(failure) if failure.id == "terms-not-signed" => {
             api.run(Choose {
                 loan,
-                named,
+                named: terms_name,
                 propose: true,
             })
             .await?;
@@ -47,14 +48,11 @@ pub async fn lend<C: Command>(
 /// Returns the terms under which an ask would be granted. If there are none, answering the ask
 /// reports why.
 pub async fn choice_for(api: &Api, ask: &str) -> Option<TermsChoiceJson> {
-    Some(
-        api.output(Choose {
-            loan: Loan::Asked(ask.to_owned()),
-            named: None,
-            propose: false,
-        })
-        .await
-        .ok()?
-        .into(),
-    )
+    let choose = Choose {
+        loan: Loan::Asked(ask.to_owned()),
+        named: None,
+        propose: false,
+    };
+    let choice = api.output(choose).await.ok()?;
+    Some(choice.into())
 }

@@ -35,6 +35,7 @@ pub fn routes() -> Routes {
     )
 }
 
+/// Handles `GET /v1/messages`.
 async fn list_threads(api: Api, others: Others, request: ListThreads) -> Reply<Items<ThreadJson>> {
     let page = page(request.limit, request.after)?;
     let own = api
@@ -43,11 +44,9 @@ async fn list_threads(api: Api, others: Others, request: ListThreads) -> Reply<I
             page: others.own_page(&page),
         })
         .await?;
-    Ok(others
-        .merge(&page, own, |thread: &ThreadJson| {
-            (!thread.awaits_answer, std::cmp::Reverse(thread.at))
-        })
-        .await)
+
+    let order = |thread: &ThreadJson| (!thread.awaits_answer, std::cmp::Reverse(thread.at));
+    Ok(others.merge(&page, own, order).await)
 }
 
 impl Listed for ThreadJson {
@@ -56,20 +55,21 @@ impl Listed for ThreadJson {
     }
 }
 
+/// Handles `GET /v1/peers/{name}/messages`.
 pub async fn show_thread(api: Api, request: ShowThread) -> Reply<MessagesJson> {
     let Page { limit, after } = page(request.limit, request.after)?;
     let before = after.map(|after| after.parse::<u64>()).transpose();
     let before = before.map_err(|_| bad_parameter("after", "is not the `next` of a page"))?;
-    Ok(api
-        .output(Show {
-            peer: request.name,
-            before,
-            limit,
-        })
-        .await?
-        .into())
+
+    let show = Show {
+        peer: request.name,
+        before,
+        limit,
+    };
+    Ok(api.output(show).await?.into())
 }
 
+/// Handles `POST /v1/peers/{name}/messages`.
 pub async fn send_message(api: Api, SendMessage { name, text }: SendMessage) -> Reply<MessageJson> {
     let number = api
         .output(Write {
@@ -78,7 +78,7 @@ pub async fn send_message(api: Api, SendMessage { name, text }: SendMessage) -> 
         })
         .await?;
 
-    // A peer that is online has taken it or turned it away by now.
+    // A peer that is online has accepted or rejected it by now.
     let mut page = api
         .output(Show {
             peer: name,
@@ -86,10 +86,6 @@ pub async fn send_message(api: Api, SendMessage { name, text }: SendMessage) -> 
             limit: 1,
         })
         .await?;
-    Ok(page
-        .messages
-        .items
-        .pop()
-        .ok_or_else(|| internal("messages"))?
-        .into())
+    let message = page.messages.items.pop();
+    Ok(message.ok_or_else(|| internal("messages"))?.into())
 }

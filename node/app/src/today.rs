@@ -44,6 +44,7 @@ pub fn routes() -> Routes {
     routes!("today", [list_hidden_items, hide_item])
 }
 
+/// Handles `GET /v1/today/hidden`.
 async fn list_hidden_items(api: Api, _: ListHiddenItems) -> Reply<Items<HiddenItemJson>> {
     let Marks(marks) = api.row().await?;
     Ok(marks
@@ -55,12 +56,14 @@ async fn list_hidden_items(api: Api, _: ListHiddenItems) -> Reply<Items<HiddenIt
         .collect())
 }
 
+/// Handles `POST /v1/today/hidden/{id}`.
 async fn hide_item(api: Api, HideItem { id, until, undo }: HideItem) -> Reply<DoneJson> {
     let item = u64::from_str_radix(&id, 16)
         .map_err(|_| bad_parameter("id", "is not the id of an item"))?;
     let until = until
         .map(|day| Day::parse(&day).ok_or_else(|| bad_parameter("until", "is not a day")))
         .transpose()?;
+
     let today = Day::of(api.now());
     api.change_row(move |marks: &mut Marks| {
         if undo {

@@ -1,4 +1,5 @@
-//! The command `answers`.
+//! The `answers` command, which lists the computed answers, such as "over 18", that a person can
+//! lend instead of exact values.
 
 use allod_api::{ComputedAnswerJson, ListComputedAnswers};
 use allod_messages::{answers, letter_format::long_date};
@@ -22,11 +23,12 @@ async fn answers(session: &Session, _: NoArgs) -> Done {
     let items = session.answer(ListComputedAnswers::new()).await?.items;
     print_table(&items, row)?;
     print("")?;
-    let Some(first) = items
-        .first()
-        .filter(|first| first.missing.as_deref() != Some(ComputedAnswerJson::PERSON))
-    else {
-        return say("answers-for-companies");
+
+    let is_company =
+        |item: &ComputedAnswerJson| item.missing.as_deref() == Some(ComputedAnswerJson::PERSON);
+    let first = match items.first() {
+        Some(first) if !is_company(first) => first,
+        _ => return say("answers-for-companies"),
     };
 
     let day = first
@@ -35,10 +37,13 @@ async fn answers(session: &Session, _: NoArgs) -> Done {
         .map(|day| long_date(day, lang()))
         .unwrap_or_default();
     say(msg!("answers-as-of", day))?;
-    let lacks = items
+
+    // Neighbouring answers that lack the same input get one hint.
+    let missing_inputs = items
         .iter()
-        .filter_map(|item| Some((item.missing.as_deref()?, &item.path)));
-    for (missing, path) in lacks.dedup_by(|one, next| one.0 == next.0) {
+        .filter_map(|item| Some((item.missing.as_deref()?, &item.path)))
+        .dedup_by(|(previous, _), (next, _)| previous == next);
+    for (missing, path) in missing_inputs {
         say_with_try(msg!("node-answer-lacks", path, missing))?;
     }
     Ok(())

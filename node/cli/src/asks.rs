@@ -1,4 +1,4 @@
-//! Requests for fields, and their answers.
+//! The commands `ask`, `asks`, `answer` and `decline`. An ask is a request for a grant.
 
 mod everybody;
 
@@ -7,7 +7,7 @@ use std::time::Duration;
 use allod_api::{
     AgentAskJson, AnswerAsk, AskDelivery, AskDetailJson, AskJson, AskWay, AskedJson, DeclineAsk,
     DoneJson, FieldJson, GrantedJson, ListAsks, MaybeTime, ReadFields, SendAsk, SetFields,
-    SetItemJson, ShowAsk, ShowPeer, TermsChoiceJson, Text, WithdrawAsk, value_text,
+    SetItemJson, ShowAsk, ShowPeer, TermsChoiceJson, Text, WithdrawAsk, Word, value_text,
 };
 use allod_formats::time_text;
 use allod_messages::{for_shell, plain};
@@ -111,17 +111,13 @@ impl NewAskArgs {
 
         let purpose = typed_purpose(&purpose)?;
         let until = Until { until }.end()?;
-        Ok(SendAsk {
-            peer,
-            selectors,
-            purpose,
-            optional,
-            reason,
-            benefit,
-            until,
-            mode,
-            terms,
-        })
+        Ok(SendAsk::new(peer, selectors, purpose)
+            .optional(optional)
+            .reason(reason)
+            .benefit(benefit)
+            .until(until)
+            .mode(mode.as_deref().map(Word::parse))
+            .terms(terms))
     }
 }
 
@@ -136,6 +132,7 @@ async fn ask(session: &Session, args: AskArgs) -> Done {
         (None, Some((peer, args))) => args.into_request(peer)?,
         (None, None) => return Err(CliError::usage("cli-no-verb")),
     };
+
     let answer = session.answer(&request).await?;
     let id = if answer.state == AskDelivery::Queued {
         "ask-queued"
@@ -144,13 +141,8 @@ async fn ask(session: &Session, args: AskArgs) -> Done {
     };
     say(msg!(id, ask = answer.ask, peer = request.peer))?;
 
-    if request.mode.is_none()
-        && request
-            .selectors
-            .iter()
-            .chain(&request.optional)
-            .any(|one| is_answer(one))
-    {
+    let mut all_selectors = request.selectors.iter().chain(&request.optional);
+    if request.mode.is_none() && all_selectors.any(|selector| is_answer(selector)) {
         say("answers-asked-once")?;
     }
     Ok(())
@@ -158,7 +150,7 @@ async fn ask(session: &Session, args: AskArgs) -> Done {
 
 /// Lists the selectors of an ask, and marks the optional ones.
 fn selectors(ask: &AskJson) -> String {
-    let mut each = ask.selectors.iter().map(|item| {
+    let mut labels = ask.selectors.iter().map(|item| {
         let selector = plain(&item.selector);
         if item.required {
             selector
@@ -166,7 +158,7 @@ fn selectors(ask: &AskJson) -> String {
             translate(msg!("optional", selector))
         }
     });
-    each.join(", ")
+    labels.join(", ")
 }
 
 #[derive(Args)]
@@ -191,10 +183,13 @@ async fn asks(session: &Session, args: AsksArgs) -> Done {
         return show(session, &ask).await;
     }
 
-    let direction = args
-        .incoming
-        .then_some(AskWay::In)
-        .or(args.outgoing.then_some(AskWay::Out));
+    let direction = if args.incoming {
+        Some(AskWay::In)
+    } else if args.outgoing {
+        Some(AskWay::Out)
+    } else {
+        None
+    };
     session
         .pages(ListAsks::new().direction(direction), &args.page)
         .show("no-asks", row)
@@ -234,6 +229,7 @@ fn properties(ask: &AskJson) -> Row {
     }
 }
 
+/// Prints an ask with its terms, the values that it would get, and how to answer it.
 async fn show(session: &Session, id: &str) -> Done {
     let detail = session.answer(ShowAsk::new(id)).await?;
     let ask = &detail.ask;
@@ -241,6 +237,7 @@ async fn show(session: &Session, id: &str) -> Done {
     print_lines(choice_lines(&ask.ask, &ask.peer, detail.under.as_ref()))?;
     print_lines(crate::recipients::asked(ask))?;
     note_flags(&detail.flags);
+
     let AskDetailJson {
         ask,
         mut values,
@@ -252,28 +249,35 @@ async fn show(session: &Session, id: &str) -> Done {
 
     if !values.is_empty() {
         print("")?;
-        let leaving = translate(msg!("would-leave", peer = &ask.peer));
-        let who = match agent {
+        let heading = translate(msg!("would-leave", peer = &ask.peer));
+        let identity = match agent {
             Some(agent) => goes_to(&agent.runs_at),
             None => shown::unproven_of(session, &ask.peer).await,
         };
-        print(&format!("{leaving} {who}"))?;
+        print(&format!("{heading} {identity}"))?;
         show_table(values_table(&values))?;
     }
 
     if is_ours_to_answer(&ask) {
-        // An optional field needs its own yes, so the suggested command leaves it out.
-        let mut lent = lendable(&ask, &unset);
-        lent.retain(|selector| is_preselected(&ask, selector));
-        let lent = only(&lent);
-        let part = unset.iter().any(|selector| is_field(selector)) && !lent.is_empty();
-        say_apart(msg!(
-            if part { "asks-next-part" } else { "asks-next" },
-            ask = &ask.ask,
-            lent
-        ))?;
+        suggest_answer_command(&ask, &unset)?;
     }
     Ok(())
+}
+
+/// Prints the command that answers an ask, of which the selectors `unset` have no value.
+fn suggest_answer_command(ask: &AskJson, unset: &[&str]) -> Done {
+    // An optional field needs its own confirmation, so the command leaves it out.
+    let mut selectors = lendable(ask, unset);
+    selectors.retain(|selector| is_preselected(ask, selector));
+    let options = only(&selectors);
+
+    let is_partial = unset.iter().any(|selector| is_field(selector)) && !options.is_empty();
+    let id = if is_partial {
+        "asks-next-part"
+    } else {
+        "asks-next"
+    };
+    say_apart(msg!(id, ask = &ask.ask, lent = options))
 }
 
 /// Offers to copy a similar value into each missing field. Returns the updated ask.
@@ -337,6 +341,8 @@ fn asked(ask: &AskJson) -> impl Iterator<Item = &str> {
     ask.selectors.iter().map(|item| item.selector.as_str())
 }
 
+/// Whether the selector is lent without a confirmation of its own: it is required and not
+/// sensitive.
 fn is_preselected(ask: &AskJson, selector: &str) -> bool {
     ask.selectors
         .iter()
@@ -401,6 +407,7 @@ pub struct AnswerArgs {
     consent: Consent,
 }
 
+/// Answers an ask with a grant, after the person has chosen the selectors and seen the values.
 async fn answer(session: &Session, args: AnswerArgs) -> Done {
     let consent = args.consent;
     let until = args.until.end()?;
@@ -414,33 +421,35 @@ async fn answer(session: &Session, args: AnswerArgs) -> Done {
         }
         .into());
     }
+
     if let Some(agent) = &detail.agent {
         return answer_assistant(session, &detail, agent, args).await;
     }
 
     let peer = safe_text(&detail.ask.peer);
-    let mut unproven = None;
+    let mut identity = None;
     if !consent.yes {
-        let known = session.call(ShowPeer::new(&peer)).await?;
-        shown::can_be_lent_to(&known)?;
+        let peer_details = session.call(ShowPeer::new(&peer)).await?;
+        shown::can_be_lent_to(&peer_details)?;
         consent.required()?;
-        unproven = Some(shown::unproven(&known));
+        identity = Some(shown::unproven(&peer_details));
         say_who_asks(&detail.ask);
     }
 
-    let under = if args.terms.is_none() && !is_json() {
+    let terms_choice = if args.terms.is_none() && !is_json() {
         detail.under.as_ref()
     } else {
         None
     };
-    note_lines(choice_lines(&detail.ask.ask, &peer, under));
-    if under.is_some_and(TermsChoiceJson::needs_answer) {
+    note_lines(choice_lines(&detail.ask.ask, &peer, terms_choice));
+    if terms_choice.is_some_and(TermsChoiceJson::needs_answer) {
         return Err(Refusal::TermsDiffer {
             peer,
             id: detail.ask.ask,
         }
         .into());
     }
+
     if consent.has_reader() {
         note_lines(crate::recipients::asked(&detail.ask));
         note_flags(&detail.flags);
@@ -455,59 +464,26 @@ async fn answer(session: &Session, args: AnswerArgs) -> Done {
         return Err(CliError::usage(msg!("cli-nothing-chosen", ask = args.ask)));
     }
 
-    let is_chosen = |selector: &str| chosen.iter().any(|chosen| chosen == selector);
-    let missing = unset
-        .iter()
-        .filter(|selector| is_field(selector) && is_chosen(selector))
-        .copied()
-        .collect_vec();
     check_answer_mode(args.mode.as_deref(), &chosen)?;
-    if let Some(answer) = missing.iter().find(|selector| is_answer(selector)) {
-        // Reading it fails, and says what it lacks.
-        session.json(ReadFields::new([answer])).await?;
-    }
-
-    if let Some(first) = missing.first() {
-        let mut lent = lendable(&ask, &unset);
-        lent.retain(|selector| is_chosen(selector));
-        let mut path = (*first).to_owned();
-        if allod_messages::things::is_only_for(first) {
-            path = allod_messages::things::filled_in_at(
-                first,
-                &session.call(ShowPeer::new(&peer)).await?.id,
-            );
-        }
-
-        let missing = missing
-            .iter()
-            .map(|one| if one == first { path.as_str() } else { *one })
-            .join(", ");
-        let message = msg!(
-            "cli-ask-no-value",
-            ask = &ask.ask,
-            missing,
-            path,
-            lent = only(&lent)
-        );
-        return Err(CliError::failed(Code::NotFound, message));
-    }
+    require_values(session, &ask, &chosen, &unset).await?;
 
     if consent.has_reader() {
+        let is_chosen = |selector: &str| chosen.iter().any(|chosen| chosen == selector);
         values.retain(|value| is_chosen(leaves_as(value)));
         if !values.is_empty() {
             let unset = unset.iter().filter(|selector| is_chosen(selector));
             values.extend(unset.map(|selector| no_value_yet(selector)));
         }
 
-        let end = until.timestamp().or(ask.until.timestamp());
+        let end = until.or(ask.until.timestamp());
         let mode = args.mode.as_deref().or(Some(ask.mode.as_str()));
-        let unproven = match unproven {
-            Some(known) => known,
+        let identity = match identity {
+            Some(identity) => identity,
             None => shown::unproven_of(session, &peer).await,
         };
         let recipient = grants::Recipient {
             name: &peer,
-            unproven: &unproven,
+            unproven: &identity,
         };
         grants::show_leaving(recipient, &values, &ask.purpose, end, mode, consent)?;
     }
@@ -516,9 +492,62 @@ async fn answer(session: &Session, args: AnswerArgs) -> Done {
     let request = AnswerAsk::new(args.ask)
         .only(chosen)
         .until(until)
-        .mode(args.mode)
+        .mode(args.mode.as_deref().map(Word::parse))
         .terms(args.terms);
     grants::say_granted(session.answer(request).await?)
+}
+
+/// Fails if one of the `chosen` fields is among those without a value. The error says how to set
+/// it, and how to lend the others without it.
+async fn require_values(
+    session: &Session,
+    ask: &AskJson,
+    chosen: &[String],
+    unset: &[&str],
+) -> Done {
+    let is_chosen = |selector: &str| chosen.iter().any(|chosen| chosen == selector);
+    let missing = unset
+        .iter()
+        .copied()
+        .filter(|selector| is_field(selector) && is_chosen(selector))
+        .collect_vec();
+    let Some(&first) = missing.first() else {
+        return Ok(());
+    };
+
+    if let Some(answer) = missing.iter().find(|selector| is_answer(selector)) {
+        // Reading a computed answer fails with an error that names the missing input.
+        session.json(ReadFields::new([answer])).await?;
+    }
+
+    // A value that exists for one peer only is set at a path with that peer's id.
+    let path = if allod_messages::things::is_only_for(first) {
+        let peer = session.call(ShowPeer::new(safe_text(&ask.peer))).await?;
+        allod_messages::things::filled_in_at(first, &peer.id)
+    } else {
+        first.to_owned()
+    };
+    let missing = missing
+        .iter()
+        .map(|&selector| {
+            if selector == first {
+                path.as_str()
+            } else {
+                selector
+            }
+        })
+        .join(", ");
+
+    let mut others = lendable(ask, unset);
+    others.retain(|selector| is_chosen(selector));
+    let message = msg!(
+        "cli-ask-no-value",
+        ask = &ask.ask,
+        missing,
+        path,
+        lent = only(&others)
+    );
+    Err(CliError::failed(Code::NotFound, message))
 }
 
 /// Reminds the person of open asks after another command. A failure here does not fail that
@@ -528,10 +557,8 @@ pub async fn say_waiting(session: &Session) {
         return;
     }
 
-    let Ok(asks) = session
-        .call(ListAsks::new().direction(AskWay::In).limit(500))
-        .await
-    else {
+    let request = ListAsks::new().direction(AskWay::In).limit(500);
+    let Ok(asks) = session.call(request).await else {
         return;
     };
 
@@ -553,28 +580,29 @@ pub async fn say_waiting(session: &Session) {
 
 /// Prints who asks, for what and why. This comes before the first prompt.
 fn say_who_asks(ask: &AskJson) {
-    let reason = safe_text(&ask.reason);
-    let benefit = safe_text(&ask.benefit);
-    let lines = [
-        Some(msg!(
+    let mut lines = vec![
+        translate(msg!(
             "answer-who",
             peer = &ask.peer,
             selectors = selectors(ask)
         )),
-        Some(msg!(
+        translate(msg!(
             "leaving-purpose",
             purpose = purpose_name(&ask.purpose)
         )),
-        (!reason.is_empty()).then(|| msg!("answer-reason", reason)),
-        (!benefit.is_empty()).then(|| msg!("answer-benefit", benefit)),
     ];
 
-    note(&String::from_iter(
-        lines
-            .into_iter()
-            .flatten()
-            .map(|line| translate(line) + "\n"),
-    ));
+    let reason = safe_text(&ask.reason);
+    if !reason.is_empty() {
+        lines.push(translate(msg!("answer-reason", reason)));
+    }
+    let benefit = safe_text(&ask.benefit);
+    if !benefit.is_empty() {
+        lines.push(translate(msg!("answer-benefit", benefit)));
+    }
+
+    note_lines(lines);
+    note("");
 }
 
 /// Returns the selectors to lend: those in `--only`, or else the required ones and those that the
@@ -595,13 +623,13 @@ pub async fn choose(
     let mut chosen = Vec::new();
     for item in &ask.selectors {
         let selector = item.selector.as_str();
-        let asking = !item.required && consent.is_asked();
-        if asking && is_field(selector) && unset.contains(&selector) {
+        let needs_prompt = !item.required && consent.is_asked();
+        if needs_prompt && is_field(selector) && unset.contains(&selector) {
             notice(msg!("answer-left-out", selector));
             continue;
         }
 
-        let lent = match (item.delicate, consent.yes) {
+        let is_chosen = match (item.delicate, consent.yes) {
             (true, true) => {
                 remark(msg!("answer-delicate-left-out", selector));
                 false
@@ -613,7 +641,7 @@ pub async fn choose(
             }
         };
 
-        if lent {
+        if is_chosen {
             chosen.push(selector.to_owned());
         }
     }
@@ -628,11 +656,9 @@ pub struct DeclineArgs {
 }
 
 async fn decline(session: &Session, args: DeclineArgs) -> Done {
+    let request = DeclineAsk::new(&args.ask).reason(args.reason);
     session
-        .order(
-            DeclineAsk::new(&args.ask).reason(args.reason),
-            msg!("decline-done", ask = args.ask),
-        )
+        .order(request, msg!("decline-done", ask = args.ask))
         .await
 }
 
@@ -648,8 +674,9 @@ async fn answer_assistant(
     let until = args.until.end()?;
     let now = time_text::now();
     let consent = args.consent;
-    let usual = now.after(Duration::from_secs(60 * agent.minutes).min(AGENT_LOAN));
-    let end = until.timestamp().unwrap_or(usual);
+
+    let default_end = now.after(Duration::from_secs(60 * agent.minutes).min(AGENT_LOAN));
+    let end = until.unwrap_or(default_end);
     if end > now.after(AGENT_LOAN_MAX) {
         return Err(Refusal::AgentTerms {
             peer: ask.peer.clone(),
@@ -693,7 +720,7 @@ async fn answer_assistant(
     }
 
     consent.confirm(msg!("grant-ask", ..facts)).await?;
-    // `--yes` gives only the first confirmation. A loan of more than an hour needs a second one.
+    // `--yes` gives only the first confirmation. A grant of more than an hour needs a second one.
     if end > now.after(AGENT_LOAN) {
         if Consent::default().is_missing() {
             return Err(CliError::usage("agent-longer-needs-terminal"));
@@ -704,7 +731,7 @@ async fn answer_assistant(
     let request = AnswerAsk::new(&ask.ask)
         .only(only)
         .until(until)
-        .mode(args.mode);
+        .mode(args.mode.as_deref().map(Word::parse));
     let granted = session.answer(request).await?;
     say(msg!(
         "agent-lent",

@@ -27,11 +27,12 @@ commands! {
         Notes::items::<AgentJson>()
             .or::<AgentJson>("add")
             .example("allod agent add 'My assistant' --runs-at 'this machine'");
-    Mcp(mcp::McpArgs) => mcp::mcp, Notes::keys(r#"{"jsonrpc","id","result"}"#).example("allod mcp 'My assistant'");
+    Mcp(mcp::McpArgs) => mcp::mcp,
+        Notes::keys(r#"{"jsonrpc","id","result"}"#).example("allod mcp 'My assistant'");
 }
 
-/// Commands without that prompt: five that need no passphrase, those that ask for a secret
-/// themselves, and `mcp`.
+/// The commands before which [`before`] never prompts: five that need no passphrase, those that ask
+/// for a secret themselves, and `mcp`.
 const UNASKED: [&str; 12] = [
     "status",
     "stop",
@@ -72,46 +73,31 @@ pub async fn before(session: &Session, verb: &str) -> Done {
         return Ok(());
     }
 
-    if session
-        .client
-        .call(ListAgents::new())
-        .await
-        .is_err_and(|error| error.wants_passphrase())
-    {
+    // Listing the assistants is a probe: it needs the passphrase whenever other requests do.
+    let probe = session.client.call(ListAgents::new()).await;
+    if probe.is_err_and(|error| error.wants_passphrase()) {
         type_passphrase(session).await?;
         session.json(ListAgents::new()).await?;
     }
     Ok(())
 }
 
+/// Asks for the passphrase, and has the client send it with its further requests.
 async fn type_passphrase(session: &Session) -> Done {
     // The question goes to the terminal itself, so the output may be redirected.
     if !terminal::is_present() || !asking::is_attended() {
         return Err(CliError::failed(Code::Locked, PASSPHRASE_NEEDED));
     }
+
     process::keep_out_others().map_err(CliError::internal)?;
-    session
-        .client
-        .prove(&asking::hidden(passphrase_question(session)).await?);
+    let passphrase = asking::hidden(passphrase_question(session)).await?;
+    session.client.prove(&passphrase);
     Ok(())
 }
 
 async fn agent(session: &Session, args: ActionArgs<Action>) -> Done {
     match args.action.unwrap_or(Action::List) {
-        Action::Add { name, runs_at } => {
-            let request = AddAgent::new(name, runs_at);
-            let added = match session.try_json(&request).await {
-                Err(error) if error.wants_passphrase() => {
-                    type_passphrase(session).await?;
-                    session.json(request).await?
-                }
-                other => other.explained(session)?,
-            };
-            let agent: AgentJson = json_or(&added)?;
-            say(msg!("agent-added", peer = &agent.agent))?;
-            show(&agent)?;
-            say("agent-added-gate")
-        }
+        Action::Add { name, runs_at } => add(session, AddAgent::new(name, runs_at)).await,
         Action::List => list(session).await,
         Action::Show { name } => {
             let agent = named(session, name).await?;
@@ -129,6 +115,21 @@ async fn agent(session: &Session, args: ActionArgs<Action>) -> Done {
     }
 }
 
+async fn add(session: &Session, request: AddAgent) -> Done {
+    let added = match session.try_json(&request).await {
+        Err(error) if error.wants_passphrase() => {
+            type_passphrase(session).await?;
+            session.json(request).await?
+        }
+        other => other.explained(session)?,
+    };
+
+    let agent: AgentJson = json_or(&added)?;
+    say(msg!("agent-added", peer = &agent.agent))?;
+    show(&agent)?;
+    say("agent-added-gate")
+}
+
 async fn named(session: &Session, name: String) -> Done<AgentJson> {
     let agents = session.call(ListAgents::new()).await?.items;
     agents
@@ -144,19 +145,15 @@ async fn list(session: &Session) -> Done {
     };
 
     for agent in &agents {
-        print(&format!(
-            "{}\n  {}",
-            plain(&agent.agent),
-            goes_to(&agent.runs_at)
-        ))?;
-        print(&format!(
-            "  {}",
-            translate(msg!("agent-see-reads", quoted = for_shell(&agent.agent)))
-        ))?;
+        let hint = translate(msg!("agent-see-reads", quoted = for_shell(&agent.agent)));
+        print(&plain(&agent.agent))?;
+        print(&format!("  {}", goes_to(&agent.runs_at)))?;
+        print(&format!("  {hint}"))?;
     }
     first.cut_off.iter().try_for_each(say_with_try)
 }
 
+/// Prints the settings that connect an assistant's program to this node.
 fn show(agent: &AgentJson) -> Done {
     let [file, code, claude, codex] = setup::snippets(agent);
     print(&goes_to(&agent.runs_at))?;
@@ -175,12 +172,10 @@ fn show(agent: &AgentJson) -> Done {
 
 /// Returns the sentence that says where the values read by an assistant are sent.
 pub fn goes_to(runs_at: &str) -> String {
-    translate(msg!(
-        if runs_at == RUNS_HERE {
-            "agent-runs-here"
-        } else {
-            "agent-runs-there"
-        },
-        company = runs_at
-    ))
+    let id = if runs_at == RUNS_HERE {
+        "agent-runs-here"
+    } else {
+        "agent-runs-there"
+    };
+    translate(msg!(id, company = runs_at))
 }

@@ -27,10 +27,14 @@ use crate::{
 
 commands! {
     Backup(BackupArgs) => backup,
-        Notes::keys(r#"{"file","bytes","records","at"}"#).example("allod backup allod.backup").reminding();
+        Notes::keys(r#"{"file","bytes","records","at"}"#)
+            .example("allod backup allod.backup")
+            .reminding();
     Restore(restore::RestoreArgs) => restore::restore,
-        Notes::keys(r#"{"home","node","name","at","records","peers"}"#).example("allod restore allod.backup");
-    Passphrase(passphrase::PassphraseArgs) => passphrase::passphrase, Notes::json::<ProtectionJson>();
+        Notes::keys(r#"{"home","node","name","at","records","peers"}"#)
+            .example("allod restore allod.backup");
+    Passphrase(passphrase::PassphraseArgs) => passphrase::passphrase,
+        Notes::json::<ProtectionJson>();
 }
 
 #[derive(Args)]
@@ -49,52 +53,47 @@ struct BackupJson<'a> {
 }
 
 async fn backup(session: &Session, args: BackupArgs) -> Done {
-    let to = &args.file;
-    if to == Path::new("-") {
+    let destination = &args.file;
+    if destination == Path::new("-") {
         return Err(CliError::usage("cli-backup-needs-file"));
     }
 
-    let file = NewFile::begin(
-        to,
-        if args.force {
-            ExistingFile::Replaced
-        } else {
-            ExistingFile::Kept
-        },
-    )?;
+    let if_exists = if args.force {
+        ExistingFile::Replaced
+    } else {
+        ExistingFile::Kept
+    };
+    let file = NewFile::begin(destination, if_exists)?;
 
     let download = session
         .client
         .download(DownloadBackup::new())
         .await
         .explained(session)?;
-    let number = |name| {
+    let numeric_header = |name| {
         download
             .header(name)
             .and_then(|text| text.parse().ok())
             .unwrap_or_default()
     };
-    let records = number(BACKUP_RECORDS_HEADER);
+    let records = numeric_header(BACKUP_RECORDS_HEADER);
     let at = download
         .header(BACKUP_TIME_HEADER)
         .unwrap_or_default()
         .to_owned();
 
-    if !Space::fits(
-        directory_of(to),
-        number(CONTENT_LENGTH.as_str()),
-        &session.home,
-    ) {
+    let expected_bytes = numeric_header(CONTENT_LENGTH.as_str());
+    if !Space::fits(directory_of(destination), expected_bytes, &session.home) {
         return Err(CliError::failed(
             Code::Failed,
-            msg!("cli-backup-no-room", file = to.display()),
+            msg!("cli-backup-no-room", file = destination.display()),
         ));
     }
 
-    let size_bytes = files::receive(session, download, file, to).await?;
-    let shown = to.display().to_string();
+    let size_bytes = files::receive(session, download, file, destination).await?;
+    let file_name = destination.display().to_string();
     end_if_json(&BackupJson {
-        file: &shown,
+        file: &file_name,
         bytes: size_bytes,
         records,
         at: &at,
@@ -103,7 +102,7 @@ async fn backup(session: &Session, args: BackupArgs) -> Done {
 
     say(msg!(
         "backup-done",
-        file = shown,
+        file = file_name,
         records,
         kib = size_bytes.div_ceil(1024),
         at

@@ -1,4 +1,5 @@
-//! The commands `breach` and `breaches`.
+//! The commands `breach`, with which a company notifies its customers of a data breach, and
+//! `breaches`, which lists the notices that a person has received.
 
 use allod_api::{BreachJson, BreachToldJson, CloseBreach, ListBreaches, ReportBreach};
 use allod_client::IMPORT_DEADLINE;
@@ -17,8 +18,9 @@ use crate::terminal::{
 
 commands! {
     Breach(BreachArgs) => breach,
-        Notes::json::<BreachToldJson>()
-            .example("allod breach contact/me/email --since 7d --text 'Our mailing list was copied.'");
+        Notes::json::<BreachToldJson>().example(
+            "allod breach contact/me/email --since 7d --text 'Our mailing list was copied.'"
+        );
     Breaches(ListingArgs<Action>) => breaches, Notes::items::<BreachJson>();
 }
 
@@ -38,13 +40,7 @@ pub struct BreachArgs {
 
 async fn breach(session: &Session, args: BreachArgs) -> Done {
     let since = args.since.read()?;
-    let report = |dry_run: bool| {
-        let new = ReportBreach::new(&args.selectors, &args.text)
-            .since(since.clone())
-            .dry_run(dry_run);
-        // Telling many customers takes as long as a large import.
-        session.json_within(new, IMPORT_DEADLINE)
-    };
+    let new_request = || ReportBreach::new(&args.selectors, &args.text).since(since);
     let consent = args
         .consent
         .or(args.dry_run)
@@ -52,16 +48,16 @@ async fn breach(session: &Session, args: BreachArgs) -> Done {
         .await?;
 
     if consent.is_asked() {
-        let touched = answers::read::<BreachToldJson>(&report(true).await?)?
-            .untold
-            .len();
+        let preview = send_report(session, new_request().dry_run(true)).await?;
+        let affected = answers::read::<BreachToldJson>(&preview)?.untold.len();
         session.remark_missing();
         consent
-            .confirm(msg!("watching-ask", count = touched, text = &args.text))
+            .confirm(msg!("watching-ask", count = affected, text = &args.text))
             .await?;
     }
 
-    json_or_show(&report(args.dry_run).await?, say_touched)?;
+    let answer = send_report(session, new_request().dry_run(args.dry_run)).await?;
+    json_or_show(&answer, say_touched)?;
     if args.dry_run {
         Ok(())
     } else {
@@ -69,18 +65,29 @@ async fn breach(session: &Session, args: BreachArgs) -> Done {
     }
 }
 
-fn say_touched(BreachToldJson { told, untold }: BreachToldJson) -> Done {
-    say(msg!("watching-touched", count = told.len() + untold.len()))?;
-    let names = |has_it| {
-        told.iter()
-            .filter(|one| (one.state == Delivery::Delivered) == has_it)
-            .map(|one| one.peer.clone())
-            .collect()
-    };
+async fn send_report(session: &Session, request: ReportBreach) -> Done<serde_json::Value> {
+    // Notifying many customers takes as long as a large import.
+    session.json_within(request, IMPORT_DEADLINE).await
+}
+
+fn say_touched(report: BreachToldJson) -> Done {
+    let count = report.told.len() + report.untold.len();
+    say(msg!("watching-touched", count))?;
+
+    let mut delivered = Vec::new();
+    let mut queued = Vec::new();
+    for status in report.told {
+        if status.state == Delivery::Delivered {
+            delivered.push(status.peer);
+        } else {
+            queued.push(status.peer);
+        }
+    }
+
     for (id, peers) in [
-        ("watching-told", names(true)),
-        ("watching-queued", names(false)),
-        ("watching-untold", untold),
+        ("watching-told", delivered),
+        ("watching-queued", queued),
+        ("watching-untold", report.untold),
     ] {
         if !peers.is_empty() {
             say(msg!(id, peers = peers.join(", ")))?;
@@ -100,11 +107,9 @@ async fn breaches(session: &Session, args: ListingArgs<Action>) -> Done {
     }
 
     let mut pages = session.list(ListBreaches::new(), &args.page);
-    pages
-        .answer_or("watching-none")
-        .await?
-        .iter()
-        .try_for_each(show)?;
+    for breach in pages.answer_or("watching-none").await? {
+        show(&breach)?;
+    }
     note_more(pages.rest());
     Ok(())
 }
@@ -122,28 +127,36 @@ fn show(breach: &BreachJson) -> Done {
         id = &breach.breach
     );
     say(msg!("watching-reported", ..facts))?;
+
     let advice = breach
         .advice
         .iter()
         .map(|advice| format!("watching-advice-{advice}"))
         .collect_vec();
-    let mut lines = vec!["watching-things", "watching-loans"];
-    lines.extend(breach.since.as_ref().map(|_| "watching-since"));
+    let mut ids = vec!["watching-things", "watching-loans"];
+    if breach.since.is_some() {
+        ids.push("watching-since");
+    }
     if !breach.done {
-        lines.extend(advice.iter().map(String::as_str));
-        lines.extend(breach.still_lent.first().map(|_| "watching-take-back"));
-        lines.extend(["watching-access", "watching-erase", "watching-close"]);
+        ids.extend(advice.iter().map(String::as_str));
+        if !breach.still_lent.is_empty() {
+            ids.push("watching-take-back");
+        }
+        ids.extend(["watching-access", "watching-erase", "watching-close"]);
     }
 
-    lines
-        .iter()
-        .try_for_each(|id| print(&format!("  {}", translate(msg!(id, ..facts)))))
+    for id in ids {
+        print(&format!("  {}", translate(msg!(id, ..facts))))?;
+    }
+    Ok(())
 }
 
-/// The command that takes these things back from a peer, under whichever grants it has them.
+/// The command line that revokes these selectors from a peer, under whichever grants it has them.
 pub fn revoke_line(peer: &str, selectors: &[String]) -> String {
-    selectors.iter().fold(
-        format!("allod take-back {}", for_shell(peer)),
-        |line, one| format!("{line} {}", for_shell(one)),
-    )
+    let mut command = format!("allod take-back {}", for_shell(peer));
+    for selector in selectors {
+        command.push(' ');
+        command.push_str(&for_shell(selector));
+    }
+    command
 }

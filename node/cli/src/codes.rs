@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use allod_api::{AddCode, CodeJson, ListCodes, RemoveCode, ReplaceCodes, ShowDomain};
+use allod_api::{AddCode, CodeJson, ListCodes, RemoveCode, ReplaceCodes, ShowDomain, Text};
 use allod_protocol::model::{id::some_of, refusal::Refusal};
 use clap::{Args, Subcommand};
 use itertools::Itertools;
@@ -21,7 +21,8 @@ use crate::{
 
 commands! {
     Code(CodeArgs) => code,
-        Notes::items::<CodeJson>().example("allod code add --ask contact/me/email --purpose delivery --png code.png");
+        Notes::items::<CodeJson>()
+            .example("allod code add --ask contact/me/email --purpose delivery --png code.png");
 }
 
 #[derive(Args)]
@@ -70,14 +71,11 @@ async fn run(session: &Session, args: CodeArgs) -> Done {
             front,
             app,
         }) => {
-            session
-                .json(
-                    AddCode::new()
-                        .ask(request.json()?)
-                        .front(front)
-                        .app(app.clone()),
-                )
-                .await?
+            let request = AddCode::new()
+                .ask(request.json()?)
+                .front(front)
+                .app(app.clone());
+            session.json(request).await?
         }
         Some(Action::Show { code }) => named(session, Some(code)).await?,
         Some(Action::Remove { code }) => {
@@ -87,35 +85,35 @@ async fn run(session: &Session, args: CodeArgs) -> Done {
         None if args.png.is_some() || args.svg.is_some() => named(session, None).await?,
         None => return list(session, &args.page).await,
     };
-    let code: CodeJson = answers::read(&answer)?;
+    show_code(session, &answer, &args).await
+}
+
+/// Prints a code as text and as a QR code, and says from where it works.
+async fn show_code(session: &Session, answer: &Value, args: &CodeArgs) -> Done {
+    let code: CodeJson = answers::read(answer)?;
     let text = safe_text(code.drawn());
     let pictures = Pictures::of(&text, args.png.as_deref(), args.svg.as_deref())?;
-    end_if_json(&answer)?;
+    end_if_json(answer)?;
 
-    if review::to_mention(session)
-        .await
-        .codes
-        .iter()
-        .any(|off| off.code == code.id)
-    {
+    // A code that a restore has disabled gets no instructions.
+    let review = review::to_mention(session).await;
+    if review.codes.iter().any(|disabled| disabled.code == code.id) {
         return pictures.show(format!("{text}\n"), "code-too-small");
     }
 
-    let how = translate(msg!("code-how", id = &code.id));
-    let reach = translate(format!("code-reach-{}", code.reach));
-    let risk = code
-        .risk
-        .as_ref()
-        .map(|risk| translate(format!("code-risk-{risk}")) + "\n")
-        .unwrap_or_default();
-    let phones = code
-        .phones_message()
-        .map(|id| translate(id) + "\n")
-        .unwrap_or_default();
-    pictures.show(
-        format!("{text}\n\n{how}\n{reach}\n{risk}{phones}"),
-        "code-too-small",
-    )
+    let mut lines = vec![
+        translate(msg!("code-how", id = &code.id)),
+        translate(format!("code-reach-{}", code.reach)),
+    ];
+    if let Some(risk) = &code.risk {
+        lines.push(translate(format!("code-risk-{risk}")));
+    }
+    if let Some(id) = code.phones_message() {
+        lines.push(translate(id));
+    }
+
+    let caption = format!("{text}\n\n{}\n", lines.join("\n"));
+    pictures.show(caption, "code-too-small")
 }
 
 async fn list(session: &Session, page: &PagingArgs) -> Done {
@@ -128,21 +126,23 @@ async fn list(session: &Session, page: &PagingArgs) -> Done {
     }
 
     let codes = session.call(ListCodes::new()).await?.items;
-    let dead = Vec::from_iter(
-        codes
-            .iter()
-            .filter(|code| code.dead_for_phones)
-            .map(|code| short_form(&code.id)),
-    );
-    if dead.is_empty() {
-        Ok(())
-    } else {
-        say(msg!(
-            "code-dead-listed",
-            codes = dead.join(", "),
-            count = dead.len()
-        ))
+    warn_of_dead_codes(codes.iter().filter(|code| code.dead_for_phones))
+}
+
+/// Says that phones can no longer use these codes, unless there are none.
+pub(crate) fn warn_of_dead_codes<'a>(codes: impl IntoIterator<Item = &'a CodeJson>) -> Done {
+    let ids = codes
+        .into_iter()
+        .map(|code| short_form(&code.id))
+        .collect_vec();
+    if ids.is_empty() {
+        return Ok(());
     }
+    say(msg!(
+        "code-dead-listed",
+        codes = ids.join(", "),
+        count = ids.len()
+    ))
 }
 
 async fn replace(session: &Session, consent: &Consent) -> Done {
@@ -170,11 +170,12 @@ async fn replace(session: &Session, consent: &Consent) -> Done {
     say(msg!("code-replaced-publish", site = &own.domain))
 }
 
-/// The code whose id begins like this, or else the only one.
+/// Finds the code whose id has this prefix. Without a prefix, there must be only one code.
 async fn named(session: &Session, beginning: Option<&str>) -> Done<Value> {
     let mut codes = session.call(ListCodes::new()).await?.items;
     codes.retain(|code| code.id.starts_with(beginning.unwrap_or_default()));
     let fits = some_of(codes.iter().map(|code| code.id.clone()));
+
     match (&codes[..], beginning.map(str::to_owned)) {
         ([code], _) => answers::to_json(code),
         ([], Some(id)) => Err(Refusal::NoSuchCode { id }.into()),
@@ -188,27 +189,24 @@ async fn named(session: &Session, beginning: Option<&str>) -> Done<Value> {
 }
 
 fn row(code: &CodeJson) -> Row {
-    let mut asked = code.ask.iter().flat_map(|ask| {
-        let optional = |selector: &String| translate(msg!("optional", selector));
-        ask.selectors
-            .iter()
-            .map(safe_text)
-            .chain(ask.optional.iter().map(optional))
-    });
-    let risk = code
-        .risk
-        .iter()
-        .map(|risk| term("code-only", risk.as_str()));
-    let reach = [term("code-from", &code.reach)]
-        .into_iter()
-        .chain(risk)
-        .join(", ");
+    let mut asked = Vec::new();
+    if let Some(ask) = &code.ask {
+        asked.extend(ask.selectors.iter().map(safe_text));
+        for selector in &ask.optional {
+            asked.push(translate(msg!("optional", selector)));
+        }
+    }
+
+    let mut reach = term("code-from", &code.reach);
+    if let Some(risk) = &code.risk {
+        reach = format!("{reach}, {}", term("code-only", risk.as_str()));
+    }
 
     row! {
         "code-column-id" => short_form(&code.id),
         "column-since" => utc_day(&code.made),
         "code-column-asks" => fit_cell(&asked.join(", ")),
-        "column-purpose" => code.ask.as_ref().map(|ask| purpose_name(&ask.purpose)),
+        "column-purpose" => code.ask.as_ref().map(|ask| purpose_name(ask.purpose.as_text())),
         "code-column-reach" => reach,
     }
 }

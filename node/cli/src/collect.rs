@@ -31,10 +31,10 @@ pub enum Action {
 }
 
 async fn collect(session: &Session, args: ActionArgs<Action>) -> Done {
-    match args
+    let action = args
         .action
-        .unwrap_or_else(|| Action::List(PagingArgs::default()))
-    {
+        .unwrap_or_else(|| Action::List(PagingArgs::default()));
+    match action {
         Action::List(page) => list(session, &page).await,
         Action::Add { folder } => {
             let folder = absolute(&folder)?;
@@ -60,11 +60,11 @@ async fn collect(session: &Session, args: ActionArgs<Action>) -> Done {
 async fn list(session: &Session, page: &PagingArgs) -> Done {
     let mut pages = session.list(ListFolders::new(), page);
     let folders = pages.answer_or("collect-none").await?;
-    print_table(&folders, |one| {
+    print_table(&folders, |folder| {
         row! {
-            "collect-folder" => one.folder,
-            "collect-last" => one.last,
-            "collect-records" => one.records,
+            "collect-folder" => folder.folder,
+            "collect-last" => folder.last,
+            "collect-records" => folder.records,
         }
     })?;
 
@@ -79,14 +79,12 @@ async fn list(session: &Session, page: &PagingArgs) -> Done {
                 _ => waiting.file.clone(),
             };
             say(msg!(waiting.why.message(), file = name))?;
-            say(msg!(
-                if is_given_up {
-                    "collect-again"
-                } else {
-                    "collect-by-hand"
-                },
-                file = &waiting.file
-            ))?;
+            let advice = if is_given_up {
+                "collect-again"
+            } else {
+                "collect-by-hand"
+            };
+            say(msg!(advice, file = &waiting.file))?;
         }
     }
 

@@ -54,38 +54,36 @@ pub struct CustomersArgs {
 async fn customers(session: &Session, args: CustomersArgs) -> Done {
     let search = args.search;
     let purpose = args.purpose.as_deref().map(typed_purpose).transpose()?;
-    if let Some(to) = &args.csv {
-        return write(session, to, search, purpose).await;
+    let purpose = purpose.map(|purpose| purpose.to_string());
+    if let Some(destination) = &args.csv {
+        return write(session, destination, search, purpose).await;
     }
 
-    let empty = match (&search, &purpose) {
+    let empty_id = match (&search, &purpose) {
         (None, None) => "customers-empty",
         (Some(_), None) => "customers-empty-search",
         (_, Some(_)) => "customers-empty-purpose",
     };
-    session
-        .pages(
-            ListCustomers::new().search(search).purpose(purpose),
-            &args.page,
-        )
-        .show(empty, row)
-        .await
+    let request = ListCustomers::new().search(search).purpose(purpose);
+    session.pages(request, &args.page).show(empty_id, row).await
 }
 
+/// Downloads the customers to a CSV file. With a purpose it includes the values lent for that.
 async fn write(
     session: &Session,
-    to: &Path,
+    destination: &Path,
     search: Option<String>,
     purpose: Option<String>,
 ) -> Done {
-    // The file is begun first, so that nobody is told of a download that had nowhere to go.
-    let mut file = NewFile::begin(to, ExistingFile::Kept)?;
-    let name = absolute(to)?;
+    // The file is created first, so that no customer is notified of a download that can't be saved.
+    let mut file = NewFile::begin(destination, ExistingFile::Kept)?;
+    let name = absolute(destination)?;
     let done = if purpose.is_some() {
         "downloads-written-values"
     } else {
         "downloads-written-names"
     };
+
     let body = DownloadRequest {
         search,
         purpose,
@@ -93,76 +91,99 @@ async fn write(
         lang: Some(lang().as_str().to_owned()),
     };
     let CustomerFileJson { recorded, csv } = session.call(DownloadCustomers { body }).await?;
-    file.write_all(csv.as_bytes()).at_path(to)?;
+    file.write_all(csv.as_bytes()).at_path(destination)?;
     file.finish()?;
+
     let mut answer = answers::to_json(&recorded)?;
     let missing = session.client.missing().all();
     if !missing.is_empty() {
         answer["missing"] = missing.into();
     }
 
-    let loses_a_sign = |cell: &str| {
-        cell.starts_with(['0', '+'])
-            && cell.len() > 1
-            && cell[1..].bytes().all(|byte| byte.is_ascii_digit())
-    };
-    if csv.split([',', ';', '\r', '\n']).any(loses_a_sign) {
+    if csv
+        .split([',', ';', '\r', '\n'])
+        .any(has_leading_zero_or_plus)
+    {
         crate::terminal::screen::notice("downloads-zeros");
     }
 
     json_or_say(
         &answer,
-        msg!(done, count = recorded.rows, file = to.display()),
+        msg!(done, count = recorded.rows, file = destination.display()),
     )
 }
 
-fn name(who: &CustomerNameJson) -> String {
-    if who.self_named {
-        translate(msg!("customers-unchecked", name = &who.name))
-    } else {
-        plain(&who.name)
+/// Whether a spreadsheet would read the cell as a number and drop its first character.
+fn has_leading_zero_or_plus(cell: &str) -> bool {
+    match cell.strip_prefix(['0', '+']) {
+        Some(rest) => !rest.is_empty() && rest.bytes().all(|byte| byte.is_ascii_digit()),
+        None => false,
     }
 }
 
-fn row(one: &ListedCustomerJson) -> Row {
-    let loan = |loan: &ListedLoanJson| {
-        if loan.values.is_empty() {
-            let things = plain(&labels(locale(), &loan.selectors).join(", "));
-            return format!("{things} ({})", purpose_name(&loan.purpose));
-        }
+/// A customer's name, marked as unchecked if the customer chose it.
+fn name(customer: &CustomerNameJson) -> String {
+    if customer.self_named {
+        translate(msg!("customers-unchecked", name = &customer.name))
+    } else {
+        plain(&customer.name)
+    }
+}
 
-        let values = loan.values.iter().map(|one| {
-            let value = things::written(locale(), &one.selector, one.r#type.as_str(), &one.value);
-            match ComputedAnswer::parse(&one.selector) {
-                Some(_) => locale().text(msg!("answers-unproven-label", label = value)),
-                None => value,
-            }
-        });
-        let values = values.map(|value| things::shortened(&value)).join(", ");
-        match &loan.as_of {
-            Some(at) => format!(
-                "{values} ({} {})",
-                translate("customers-as-of"),
-                utc_day(at)
-            ),
-            None => values,
-        }
-    };
+/// Describes a grant by its values, or by its selectors and purpose if the listing has no values.
+fn describe_grant(grant: &ListedLoanJson) -> String {
+    if grant.values.is_empty() {
+        let selectors = plain(&labels(locale(), &grant.selectors).join(", "));
+        return format!("{selectors} ({})", purpose_name(&grant.purpose));
+    }
 
-    let lends = if one.state.is(PeerState::Closed) {
+    let mut values = Vec::new();
+    for field in &grant.values {
+        let mut value = things::written(
+            locale(),
+            &field.selector,
+            field.r#type.as_str(),
+            &field.value,
+        );
+        if ComputedAnswer::parse(&field.selector).is_some() {
+            value = locale().text(msg!("answers-unproven-label", label = value));
+        }
+        values.push(things::shortened(&value));
+    }
+
+    let values = values.join(", ");
+    match &grant.as_of {
+        Some(at) => format!(
+            "{values} ({} {})",
+            translate("customers-as-of"),
+            utc_day(at)
+        ),
+        None => values,
+    }
+}
+
+fn row(customer: &ListedCustomerJson) -> Row {
+    let lends = if customer.state.is(PeerState::Closed) {
         translate("customers-closed")
-    } else if one.paused {
+    } else if customer.paused {
         translate("customers-paused")
     } else {
-        one.lent.iter().map(loan).join("; ")
+        customer.lent.iter().map(describe_grant).join("; ")
     };
+    let connected = if customer.connected {
+        "page-yes"
+    } else {
+        "page-no"
+    };
+    let record = customer.contact.as_ref().map(|contact| &contact.record);
+
     row! {
-        "customers-column-id" => short_form(&one.who.person),
-        "customers-column-name" => recorded_name(one).unwrap_or_else(|| name(&one.who)),
-        "customers-column-number" => one.who.customer,
-        "customers-column-connected" => translate(if one.connected { "page-yes" } else { "page-no" }),
-        "customers-column-since" => utc_day(&one.since),
-        "customers-column-record" => one.contact.as_ref().map(|contact| &contact.record),
+        "customers-column-id" => short_form(&customer.who.person),
+        "customers-column-name" => recorded_name(customer).unwrap_or_else(|| name(&customer.who)),
+        "customers-column-number" => customer.who.customer,
+        "customers-column-connected" => translate(connected),
+        "customers-column-since" => utc_day(&customer.since),
+        "customers-column-record" => record,
         "customers-column-lends" => lends,
     }
 }
@@ -183,21 +204,24 @@ async fn downloads(session: &Session, args: ListingArgs<Action>) -> Done {
         };
         return json_or_say(&answer, done);
     }
+
     session
         .list(ListDownloads::new(), &args.page)
-        .show("downloads-none", |one| {
-            let mut names = one.delete_for.iter().map(name).collect_vec();
-            if one.more {
-                names.push(translate("customers-more"));
-            }
-
-            row! {
-                "customers-column-id" => short_form(&one.download),
-                "column-at" => one.at,
-                "downloads-column-rows" => one.rows,
-                "downloads-column-delete" => names,
-                "downloads-column-file" => one.file,
-            }
-        })
+        .show("downloads-none", download_row)
         .await
+}
+
+fn download_row(download: &DownloadJson) -> Row {
+    let mut names = download.delete_for.iter().map(name).collect_vec();
+    if download.more {
+        names.push(translate("customers-more"));
+    }
+
+    row! {
+        "customers-column-id" => short_form(&download.download),
+        "column-at" => download.at,
+        "downloads-column-rows" => download.rows,
+        "downloads-column-delete" => names,
+        "downloads-column-file" => download.file,
+    }
 }

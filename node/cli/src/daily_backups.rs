@@ -64,14 +64,20 @@ async fn backups(session: &Session, args: ActionArgs<Action>) -> Done {
         }
         .to_call(),
     };
-    let shown = session.answer(call).await?;
-    shown.market.iter().try_for_each(show_market)?;
-    if let Some(folder) = &shown.before_restore {
+    print_backups(&session.answer(call).await?)
+}
+
+/// Prints the state of the market backup and the daily backups, with their files and problems.
+fn print_backups(backups: &BackupsJson) -> Done {
+    if let Some(market_backup) = &backups.market {
+        show_market(market_backup)?;
+    }
+    if let Some(folder) = &backups.before_restore {
         say(msg!("backups-restored", folder))?;
     }
 
-    let Some(folder) = &shown.folder else {
-        return if shown.market.is_some() {
+    let Some(folder) = &backups.folder else {
+        return if backups.market.is_some() {
             Ok(())
         } else {
             say("backups-none")
@@ -80,36 +86,36 @@ async fn backups(session: &Session, args: ActionArgs<Action>) -> Done {
 
     say(msg!(
         "backups-daily",
-        days = shown.keep.unwrap_or_default(),
+        days = backups.keep.unwrap_or_default(),
         folder
     ))?;
-    print_table(&shown.files, |one| {
-        let name = one
+    print_table(&backups.files, |backup| {
+        let name = backup
             .file
             .strip_prefix(folder)
-            .unwrap_or(&one.file)
+            .unwrap_or(&backup.file)
             .trim_start_matches(['/', '\\']);
         row! {
             "backups-column-file" => name,
-            "backups-column-at" => one.at,
-            "backups-column-until" => one.until,
+            "backups-column-at" => backup.at,
+            "backups-column-until" => backup.until,
         }
     })?;
 
-    if let Some(why) = &shown.problem {
+    if let Some(why) = &backups.problem {
         say(msg!("node-backup-folder", why, folder))?;
     }
-    if shown.same_disk {
+    if backups.same_disk {
         say("backups-same-disk")?;
     }
-    if shown.holds_lent {
+    if backups.holds_lent {
         say("backups-lent")?;
     }
     say("backup-words")
 }
 
-async fn set_market(session: &Session, typed: &str, consent: Consent) -> Done {
-    let market = crate::market_server::address(typed)?;
+async fn set_market(session: &Session, url: &str, consent: Consent) -> Done {
+    let market = crate::market_server::address(url)?;
     let consent = consent.required_by_node(session).await?;
     if consent.has_reader() {
         notice(msg!("market-backup-who", host = market.host()));
@@ -117,34 +123,33 @@ async fn set_market(session: &Session, typed: &str, consent: Consent) -> Done {
     }
 
     consent.confirm("market-backup-ask").await?;
-    show_market(
-        &session
-            .answer(SetMarketBackup::new(market.as_str()))
-            .await?,
-    )?;
+    let backup = session
+        .answer(SetMarketBackup::new(market.as_str()))
+        .await?;
+    show_market(&backup)?;
     say(msg!("market-backup-restore-how", market = market.as_str()))
 }
 
-fn show_market(kept: &MarketBackupJson) -> Done {
-    if kept.market.is_some() || kept.deleting.is_empty() {
+fn show_market(backup: &MarketBackupJson) -> Done {
+    if backup.market.is_some() || backup.deleting.is_empty() {
         say(msg!(
-            kept.message(),
-            market = kept.market.as_text(),
-            kept = u64::from(kept.last.is_some())
+            backup.message(),
+            market = backup.market.as_text(),
+            kept = u64::from(backup.last.is_some())
         ))?;
     }
 
-    kept.also
-        .iter()
-        .try_for_each(|market| say(msg!("market-backup-also", market)))?;
-    if !kept.shortened.is_empty() {
+    for market in &backup.also {
+        say(msg!("market-backup-also", market))?;
+    }
+    if !backup.shortened.is_empty() {
         say(msg!(
             "market-backup-shortened",
-            peers = kept.shortened.join(", ")
+            peers = backup.shortened.join(", ")
         ))?;
     }
-
-    kept.deleting
-        .iter()
-        .try_for_each(|market| say(msg!("market-backup-deleting", market)))
+    for market in &backup.deleting {
+        say(msg!("market-backup-deleting", market))?;
+    }
+    Ok(())
 }

@@ -1,9 +1,9 @@
-//! The `demo` command, which checks the main job on nodes of its own, and ends in a world that can
-//! be used.
+//! The `demo` command, which checks lending and revoking on nodes of its own, and can leave them
+//! running for the user to try.
 //!
 //! A second process runs the nodes of the [`Actor`]s in a temporary folder. This one fills them
 //! through the public commands alone, and checks each step. A failed check ends the demo with its
-//! reason. The folder is removed when the demo ends, in whatever way.
+//! reason. The folder is removed however the demo ends.
 
 mod cast;
 pub mod customer;
@@ -105,7 +105,7 @@ pub async fn run(afterwards: Afterwards) -> Done {
         }
         Afterwards::Keep => {
             show_kept(steps, &host)?;
-            // Nobody could use or end a world whose links were not read.
+            // Nobody could use or stop the nodes if the output did not arrive.
             still_read()?;
             host.keep()
         }
@@ -168,7 +168,7 @@ fn show_kept(steps: Vec<Step>, host: &Host) -> Done {
 
 fn show_pages(pages: &PagesJson) -> Done {
     say_apart("demo-your-turn")?;
-    // A link has a line of its own, so that no terminal takes a word beside it for a part of it.
+    // A link has a line of its own, so that no terminal takes a neighbouring word as part of it.
     for (label, link) in [
         ("demo-page-ana", &pages.ana),
         ("demo-page-shop", &pages.shop),

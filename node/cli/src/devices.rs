@@ -1,5 +1,5 @@
 //! The `devices` command, which links, lists and blocks the person's other devices, and asks one to
-//! take a loan back.
+//! revoke a grant.
 
 use allod_api::{BlockDevice, DeviceJson, LinkState, ListDevices, RevokeOnDevice};
 use allod_messages::{delivery, for_shell};
@@ -17,7 +17,8 @@ use crate::{
 };
 
 commands! {
-    Devices(ListingArgs<Action>) => devices, Notes::items::<DeviceJson>().example("allod devices add");
+    Devices(ListingArgs<Action>) => devices,
+        Notes::items::<DeviceJson>().example("allod devices add");
 }
 
 #[derive(Subcommand)]
@@ -44,24 +45,22 @@ async fn devices(session: &Session, args: ListingArgs<Action>) -> Done {
             say("devices-blocked-loans")
         }
         Some(Action::Revoke { id }) => {
-            let asked = session.answer(RevokeOnDevice { grant: id }).await?;
-            say(msg!(asked.message(), peer = &asked.device))
+            let requested = session.answer(RevokeOnDevice { grant: id }).await?;
+            say(msg!(requested.message(), peer = &requested.device))
         }
         None => {
             let mut pages = session.list(ListDevices::new(), &args.page);
-            pages
-                .answer_or("devices-none")
-                .await?
-                .iter()
-                .try_for_each(show)?;
+            for device in pages.answer_or("devices-none").await? {
+                show(&device)?;
+            }
             note_more(pages.rest());
             Ok(())
         }
     }
 }
 
-/// Names the loans of the same things that other devices have made. It asks for no passphrase, and
-/// fails on nothing.
+/// Prints the grants of these paths that other devices have made. It never asks for the passphrase,
+/// and prints nothing if the node refuses the list.
 pub async fn say_also_lent(session: &Session, paths: &[&str]) -> Done {
     let devices = session
         .client
@@ -69,59 +68,65 @@ pub async fn say_also_lent(session: &Session, paths: &[&str]) -> Done {
         .await
         .map(|listed| listed.items)
         .unwrap_or_default();
+
     for device in devices
         .iter()
         .filter(|device| device.state == LinkState::Linked)
     {
-        for loan in device
-            .loans
-            .iter()
-            .filter(|loan| !loan.taken_back && !loan.covering(paths).is_empty())
-        {
-            let things = name_things(&loan.covering(paths));
+        for grant in &device.loans {
+            let covered = grant.covering(paths);
+            if grant.taken_back || covered.is_empty() {
+                continue;
+            }
+
             say(msg!(
                 "devices-also-lent",
                 device = &device.device,
-                things,
-                peer = &loan.peer
+                things = name_things(&covered),
+                peer = &grant.peer
             ))?;
         }
     }
     Ok(())
 }
 
+/// Prints a device with its grants, and the details of which it has newer values.
 fn show(device: &DeviceJson) -> Done {
     say(msg!(
         device.message(),
         peer = &device.device,
         when = device.last_seen
     ))?;
-    let indented = |message| print(&format!("  {}", translate(message)));
-    for loan in &device.loans {
-        let id = match device.state == LinkState::Linked {
-            _ if loan.taken_back => "devices-loan-taken-back",
-            true if loan.requested => "devices-loan-requested",
-            true => "devices-loan",
-            false => "devices-loan-blocked",
+
+    let print_indented = |message| print(&format!("  {}", translate(message)));
+    for grant in &device.loans {
+        let id = if grant.taken_back {
+            "devices-loan-taken-back"
+        } else if device.state != LinkState::Linked {
+            "devices-loan-blocked"
+        } else if grant.requested {
+            "devices-loan-requested"
+        } else {
+            "devices-loan"
         };
-        indented(msg!(
+        print_indented(msg!(
             id,
-            peer = &loan.peer,
-            things = name_things(&loan.selectors),
-            id = &loan.grant
+            peer = &grant.peer,
+            things = name_things(&grant.selectors),
+            id = &grant.grant
         ))?;
-        if let Some(status) = delivery::on_device(loan) {
-            indented(status.into())?;
+        if let Some(status) = delivery::on_device(grant) {
+            print_indented(status.into())?;
         }
     }
 
     if device.unlisted > 0 {
-        indented(msg!("devices-unlisted", count = device.unlisted))?;
+        print_indented(msg!("devices-unlisted", count = device.unlisted))?;
     }
 
     for detail in &device.newer {
         let line = format!("{} {}", detail.path, for_shell(&detail.value));
-        indented(msg!(
+        print_indented(msg!(
             "devices-newer",
             things = name_things(std::slice::from_ref(&detail.path)),
             line

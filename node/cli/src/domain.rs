@@ -35,8 +35,8 @@ pub enum Action {
 }
 
 async fn domain(session: &Session, args: ActionArgs<Action>) -> Done {
-    let own = match args.action {
-        None => session.answer(ShowDomain::new()).await?,
+    match args.action {
+        None => print_own_domain(&session.answer(ShowDomain::new()).await?),
         Some(Action::Prove { name, new_key }) => {
             let own = session
                 .answer(ProveDomain::new(name).new_key(new_key))
@@ -44,23 +44,31 @@ async fn domain(session: &Session, args: ActionArgs<Action>) -> Done {
             if new_key {
                 notice("domain-new-key");
             }
-            own
+            print_own_domain(&own)
         }
-        Some(Action::Check { who }) => {
-            let peer = session.answer(CheckDomain::new(&who)).await?;
-            print(&shown::unproven(&peer))?;
-            return match peer.domain.as_ref().map(|domain| domain.state.known()) {
-                None => say("domain-names-none"),
-                Some(Some(DomainState::Unchecked | DomainState::Stale)) => say("domain-silent"),
-                Some(_) => Ok(()),
-            };
-        }
+        Some(Action::Check { who }) => check_peer_domain(session, &who).await,
         Some(Action::Remove { consent }) => {
             consent.confirm("domain-remove-ask").await?;
-            return session.order(RemoveDomain::new(), "domain-removed").await;
+            session.order(RemoveDomain::new(), "domain-removed").await
         }
-    };
+    }
+}
 
+async fn check_peer_domain(session: &Session, name: &str) -> Done {
+    let peer = session.answer(CheckDomain::new(name)).await?;
+    print(&shown::unproven(&peer))?;
+
+    let Some(domain) = &peer.domain else {
+        return say("domain-names-none");
+    };
+    match domain.state.known() {
+        Some(DomainState::Unchecked | DomainState::Stale) => say("domain-silent"),
+        _ => Ok(()),
+    }
+}
+
+/// Prints the file that proves this node's domain, and whether it is published.
+fn print_own_domain(own: &OwnDomainJson) -> Done {
     // Only the file goes to stdout, so that it can be redirected.
     notice(msg!(
         format!("domain-own-{}", own.state),
@@ -68,6 +76,7 @@ async fn domain(session: &Session, args: ActionArgs<Action>) -> Done {
         url = &own.url
     ));
     print(&own.file)?;
+
     if own.state != DomainState::Proven {
         notice("domain-own-next");
     } else if own.is_outdated {

@@ -21,7 +21,10 @@ use crate::{
 
 commands! {
     Watch(WatchArgs) => watch,
-        Notes::keys(r#"{"event":"field_changed"|"granted"|"revoked"|"asked"|"peer_online"|…,…}, one a line"#);
+        Notes::keys(concat!(
+            r#"{"event":"field_changed"|"granted"|"revoked"|"asked"|"peer_online"|…,…}, "#,
+            r#"one a line"#
+        ));
 }
 
 #[derive(Args)]
@@ -31,12 +34,16 @@ pub struct WatchArgs {
 }
 
 async fn watch(session: &Session, args: WatchArgs) -> Done {
-    let known = allod_messages::events();
-    if let Some(name) = args.until.as_ref().filter(|name| !known.contains(name)) {
+    let known_events = allod_messages::events();
+    if let Some(name) = args
+        .until
+        .as_ref()
+        .filter(|name| !known_events.contains(name))
+    {
         return Err(CliError::usage(msg!(
             "cli-unknown-event",
             event = name,
-            events = known.join(", ")
+            events = known_events.join(", ")
         )));
     }
 
@@ -51,15 +58,13 @@ async fn watch(session: &Session, args: WatchArgs) -> Done {
         if is_json() {
             print_json(&json)?;
         } else {
-            let mut words = sentence(&event, json);
-            // Both events call for a decision, so the person is told whether the name is proven.
+            let mut line = sentence(&event, json);
+            // Both events call for a decision, so the line says whether the peer's name is proven.
             if matches!(event.event.as_str(), "asked" | "paired") {
-                words = format!(
-                    "{words}. {}",
-                    shown::unproven_of(session, &safe_text(&event.peer)).await
-                );
+                let identity = shown::unproven_of(session, &safe_text(&event.peer)).await;
+                line = format!("{line}. {identity}");
             }
-            print(&words)?;
+            print(&line)?;
         }
 
         match &args.until {
@@ -72,25 +77,26 @@ async fn watch(session: &Session, args: WatchArgs) -> Done {
     Err(CliError::failed(Code::NotRunning, "cli-node-stopped"))
 }
 
-/// Formats an event as a sentence, which may use any member of the JSON object `told`.
-fn sentence(event: &EventJson, mut told: Value) -> String {
+/// Formats an event as a sentence, which may use any member of the JSON object `members`.
+fn sentence(event: &EventJson, mut members: Value) -> String {
     let name = safe_text(&event.event);
     let id = format!("event-{}", name.replace('_', "-"));
     let selectors = event.selectors.join(", ");
-    told["selectors"] = selectors.as_str().into();
+    members["selectors"] = selectors.as_str().into();
 
     // What a peer lends or reads is named by its selectors.
-    let facts = Facts::of_json(&told)
+    let facts = Facts::of_json(&members)
         .or_text("path", selectors)
         .or_text("peer", String::new())
         .or_text("grant", String::new());
-    let words = if has_message(&id) {
+    let description = if has_message(&id) {
         translate(msg!(id, ..facts))
     } else {
         format!("{name} {}", safe_text(&event.peer))
     };
+
     match local_time(&event.at) {
-        at if at.is_empty() => words,
-        at => format!("{at}  {words}"),
+        at if at.is_empty() => description,
+        at => format!("{at}  {description}"),
     }
 }

@@ -12,32 +12,32 @@ use allod_client::Download;
 use crate::terminal::{Done, Explained, Session, error::AtPath, new_file::NewFile};
 
 /// Writes a stored file to a new one on the disk, and returns its size.
-pub async fn save(session: &Session, fingerprint: &str, to: &Path) -> Done<u64> {
-    let file = NewFile::begin_foreign(to)?;
+pub async fn save(session: &Session, fingerprint: &str, destination: &Path) -> Done<u64> {
+    let file = NewFile::begin_foreign(destination)?;
     let download = session
         .client
         .download(DownloadFile::new(fingerprint))
         .await
         .explained(session)?;
-    receive(session, download, file, to).await
+    receive(session, download, file, destination).await
 }
 
-/// Writes a download to the file that was begun for `to`, and returns its size.
+/// Writes a download to the file that was begun for `destination`, and returns its size.
 pub async fn receive(
     session: &Session,
     mut download: Download,
     mut file: NewFile,
-    to: &Path,
+    destination: &Path,
 ) -> Done<u64> {
     let mut size_bytes = 0;
-    while let Some(piece) = download.next().await.explained(session)? {
-        file.write_all(&piece).at_path(to)?;
-        size_bytes += piece.len() as u64;
+    while let Some(chunk) = download.next().await.explained(session)? {
+        file.write_all(&chunk).at_path(destination)?;
+        size_bytes += chunk.len() as u64;
     }
     file.finish().map(|()| size_bytes)
 }
 
-/// A path as the node needs it, whose working directory is another.
+/// Makes a path absolute, since the node has another working directory.
 pub fn absolute(path: &Path) -> Done<String> {
     Ok(std::path::absolute(path)
         .at_path(path)?

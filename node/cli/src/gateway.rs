@@ -1,4 +1,5 @@
-//! The commands `keys` and `systems`.
+//! The commands `keys` and `systems`, which manage the API keys of a company's gateway and the
+//! company's own systems that use them.
 
 use allod_api::{
     AddKey, AddSystem, AddedKeyJson, AddedSystemJson, ChangeWebhook, ChangedWebhookJson, KeyJson,
@@ -20,9 +21,13 @@ use crate::{
 
 commands! {
     Keys(ListingArgs<KeyAction>) => keys,
-        Notes::items::<KeyJson>().or::<AddedKeyJson>("add").example("allod keys add site --scope connect");
+        Notes::items::<KeyJson>()
+            .or::<AddedKeyJson>("add")
+            .example("allod keys add site --scope connect");
     Systems(ListingArgs<SystemAction>) => systems,
-        Notes::items::<SystemJson>().or::<AddedSystemJson>("add").or::<ChangedWebhookJson>("webhook")
+        Notes::items::<SystemJson>()
+            .or::<AddedSystemJson>("add")
+            .or::<ChangedWebhookJson>("webhook")
             .example("allod systems add crm");
 }
 
@@ -63,20 +68,25 @@ async fn keys(session: &Session, args: ListingArgs<KeyAction>) -> Done {
             system,
             until,
         }) => {
-            let added = session
-                .answer(AddKey::new(name, scope).system(system).until(until.end()?))
-                .await?;
-            say(msg!("keys-added", key = &added.key))?;
-            print(&added.secret)?;
-            match session.call(ShowStatus::new()).await?.gateway {
-                Some(gateway) => say(msg!("keys-added-where", url = gateway)),
-                None => say_with_try("keys-added-nowhere"),
-            }
+            let request = AddKey::new(name, scope).system(system).until(until.end()?);
+            add_key(session, request).await
         }
         Some(KeyAction::Remove { key, .. }) => {
             let KeyJson { key, name, .. } = session.answer(RemoveKey::new(key)).await?;
             say(msg!("keys-removed", key, name))
         }
+    }
+}
+
+/// Creates an API key, and prints its secret and the gateway's address.
+async fn add_key(session: &Session, request: AddKey) -> Done {
+    let added = session.answer(request).await?;
+    say(msg!("keys-added", key = &added.key))?;
+    print(&added.secret)?;
+
+    match session.call(ShowStatus::new()).await?.gateway {
+        Some(gateway) => say(msg!("keys-added-where", url = gateway)),
+        None => say_with_try("keys-added-nowhere"),
     }
 }
 
@@ -127,76 +137,94 @@ async fn systems(session: &Session, args: ListingArgs<SystemAction>) -> Done {
             rights,
             webhook,
         }) => {
-            let added = session
-                .answer(AddSystem {
+            add_system(
+                session,
+                AddSystem {
                     name,
                     rights,
                     webhook,
-                })
-                .await?;
-            say_with_try(msg!("systems-added", name = added.system))?;
-            let Some(secret) = added.webhook_secret else {
-                return Ok(());
-            };
-
-            say("systems-added-secret")?;
-            print(&secret)
+                },
+            )
+            .await
         }
         Some(SystemAction::Webhook {
             name,
             url,
             new_secret,
         }) => {
-            let is_moved = url.is_some();
-            let changed = session
-                .answer(ChangeWebhook {
+            change_webhook(
+                session,
+                ChangeWebhook {
                     name,
                     url,
                     new_secret,
-                })
-                .await?;
-            if is_moved {
-                say(msg!("systems-webhook-moved", name = changed.system))?;
-            }
-            let Some(secret) = changed.webhook_secret else {
-                return Ok(());
-            };
-
-            say("systems-added-secret")?;
-            print(&secret)?;
-            changed
-                .former_secret_until
-                .map_or(Ok(()), |until| say(msg!("systems-webhook-overlap", until)))
+                },
+            )
+            .await
         }
-        Some(SystemAction::Remove { name, consent }) => {
-            let known = session.call(ListSystems::new()).await?.items;
-            if name == MIRROR {
-                return Err(Refusal::SystemIsMirror {}.into());
-            } else if known.iter().all(|known| known.system != name) {
-                return Err(Refusal::NoSystem { name }.into());
-            }
-
-            consent
-                .confirm(msg!("systems-remove-ask", name = &name))
-                .await?;
-            session
-                .order(RemoveSystem::new(&name), msg!("systems-removed", name))
-                .await
-        }
+        Some(SystemAction::Remove { name, consent }) => remove_system(session, name, consent).await,
     }
 }
 
+async fn add_system(session: &Session, request: AddSystem) -> Done {
+    let added = session.answer(request).await?;
+    say_with_try(msg!("systems-added", name = added.system))?;
+
+    if let Some(secret) = added.webhook_secret {
+        say("systems-added-secret")?;
+        print(&secret)?;
+    }
+    Ok(())
+}
+
+async fn change_webhook(session: &Session, request: ChangeWebhook) -> Done {
+    let has_new_url = request.url.is_some();
+    let changed = session.answer(request).await?;
+    if has_new_url {
+        say(msg!("systems-webhook-moved", name = changed.system))?;
+    }
+
+    if let Some(secret) = changed.webhook_secret {
+        say("systems-added-secret")?;
+        print(&secret)?;
+        if let Some(until) = changed.former_secret_until {
+            say(msg!("systems-webhook-overlap", until))?;
+        }
+    }
+    Ok(())
+}
+
+async fn remove_system(session: &Session, name: String, consent: Consent) -> Done {
+    // A name that the node would refuse is reported before the prompt.
+    let systems = session.call(ListSystems::new()).await?.items;
+    if name == MIRROR {
+        return Err(Refusal::SystemIsMirror {}.into());
+    }
+    if systems.iter().all(|system| system.system != name) {
+        return Err(Refusal::NoSystem { name }.into());
+    }
+
+    consent
+        .confirm(msg!("systems-remove-ask", name = &name))
+        .await?;
+    session
+        .order(RemoveSystem::new(&name), msg!("systems-removed", name))
+        .await
+}
+
 fn system_row(system: &SystemJson) -> Row {
-    let said = |has: bool| translate(if has { "systems-yes" } else { "systems-no" });
+    let yes_or_no = |is_set: bool| translate(if is_set { "systems-yes" } else { "systems-no" });
+    let webhook = match system.webhook_failed.map(u64::from) {
+        None => yes_or_no(system.webhook),
+        Some(status @ 300..400) => translate(msg!("systems-webhook-redirects", status)),
+        Some(status) => translate(msg!("systems-webhook-fails", status)),
+    };
+
     row! {
         "systems-column-system" => system.system,
         "systems-column-behind" => system.behind,
         "column-since" => system.oldest,
-        "systems-column-rights" => said(system.rights),
-        "systems-column-webhook" => match system.webhook_failed.map(u64::from) {
-            None => said(system.webhook),
-            Some(status @ 300..400) => translate(msg!("systems-webhook-redirects", status)),
-            Some(status) => translate(msg!("systems-webhook-fails", status)),
-        },
+        "systems-column-rights" => yes_or_no(system.rights),
+        "systems-column-webhook" => webhook,
     }
 }

@@ -8,7 +8,7 @@ use clap::Subcommand;
 use crate::{
     peers::shown,
     terminal::{
-        Consent, Done, PagingArgs, Session,
+        Consent, Done, PagingArgs, Row, Session,
         arguments::ListingArgs,
         notes::Notes,
         row::print_table,
@@ -47,6 +47,7 @@ async fn gifts(session: &Session, args: ListingArgs<Action>) -> Done {
     }
 }
 
+/// The message `id` with the facts of this gift.
 fn message(id: &str, gift: &GiftJson) -> Message {
     msg!(
         id,
@@ -59,24 +60,30 @@ fn message(id: &str, gift: &GiftJson) -> Message {
 
 async fn list(session: &Session, page: &PagingArgs) -> Done {
     let mut pages = session.list(ListGifts::new(), page);
-    let all = pages.answer_or("gifts-none").await?;
-    print_table(&all, |gift| {
-        let state = match (gift.accepted, gift.waits()) {
-            (true, _) => "gifts-state-accepted",
-            (false, true) => "gifts-state-waiting",
-            (false, false) => "gifts-state-refused",
-        };
-        row! {
-            "gifts-column-from" => gift.peer,
-            "gifts-column-kind" => gift.kind,
-            "gifts-column-records" => gift.records,
-            "gifts-column-state" => translate(state),
-        }
-    })?;
+    let gifts = pages.answer_or("gifts-none").await?;
+    print_table(&gifts, gift_row)?;
     note_more(pages.rest());
-    all.iter()
-        .find(|gift| gift.waits())
-        .map_or(Ok(()), |gift| say(message("gifts-next", gift)))
+
+    if let Some(gift) = gifts.iter().find(|gift| gift.waits()) {
+        say(message("gifts-next", gift))?;
+    }
+    Ok(())
+}
+
+fn gift_row(gift: &GiftJson) -> Row {
+    let state = if gift.accepted {
+        "gifts-state-accepted"
+    } else if gift.waits() {
+        "gifts-state-waiting"
+    } else {
+        "gifts-state-refused"
+    };
+    row! {
+        "gifts-column-from" => gift.peer,
+        "gifts-column-kind" => gift.kind,
+        "gifts-column-records" => gift.records,
+        "gifts-column-state" => translate(state),
+    }
 }
 
 async fn accept(session: &Session, peer: &str, kind: &str, consent: Consent) -> Done {
@@ -99,8 +106,8 @@ async fn accept(session: &Session, peer: &str, kind: &str, consent: Consent) -> 
 async fn refuse(session: &Session, peer: &str, kind: &str) -> Done {
     let gift = session.answer(RefuseGift::new(peer, kind)).await?;
     say(message("gifts-refused", &gift))?;
-    if let Some(told) = gift.told.first() {
-        let id = if told.state == Delivery::Delivered {
+    if let Some(status) = gift.told.first() {
+        let id = if status.state == Delivery::Delivered {
             "give-back-told"
         } else {
             "give-back-queued"

@@ -1,4 +1,4 @@
-//! Grants: lending, taking back, and who has or used what.
+//! The commands that create, list and revoke grants, and that show who holds or has used what.
 
 mod access;
 mod give_back;
@@ -8,8 +8,8 @@ use std::collections::BTreeMap;
 
 use allod_api::{
     CopyAccess, FieldJson, GaveBackJson, GrantDetailJson, GrantDirection, GrantJson, GrantedJson,
-    Lend, ListGrants, ListUses, MaybeTime, OptionalWord, PreviewGrant, RevokedJson, ShowGrant,
-    ShowPeer, ToldJson, UsedJson, Word,
+    Lend, ListGrants, ListUses, OptionalWord, PreviewGrant, RevokedJson, ShowGrant, ShowPeer,
+    ToldJson, UsedJson, Word,
 };
 use allod_formats::time_text;
 use allod_messages::delivery::Progress;
@@ -50,11 +50,14 @@ commands! {
             .example("allod lend 'Corner Shop' contact/me/phone --purpose delivery")
             .reminding();
     #[command(visible_alias = "grants")]
-    Loans(GrantsArgs) => grants, Notes::items::<GrantJson>().example("allod loans").reminding();
+    Loans(GrantsArgs) => grants,
+        Notes::items::<GrantJson>().example("allod loans").reminding();
     Used(UsedArgs) => used, Notes::items::<UsedJson>().reminding();
     #[command(visible_alias = "revoke")]
     TakeBack(revoke::RevokeArgs) => revoke::revoke,
-        Notes::json::<RevokedJson>().example("allod take-back 'Corner Shop' contact/me/phone").reminding();
+        Notes::json::<RevokedJson>()
+            .example("allod take-back 'Corner Shop' contact/me/phone")
+            .reminding();
     GiveBack(give_back::GiveBackArgs) => give_back::give_back,
         Notes::json::<GaveBackJson>().example("allod give-back g-27znhewh");
     Access(access::AccessArgs) => access::access,
@@ -83,6 +86,7 @@ pub struct GrantArgs {
     consent: Consent,
 }
 
+/// Lends selectors to a peer, after a preview of the values and a confirmation.
 async fn grant(session: &Session, args: GrantArgs) -> Done {
     let consent = args.consent;
     let mode = args.mode.as_deref();
@@ -116,7 +120,7 @@ async fn grant(session: &Session, args: GrantArgs) -> Done {
             recipient,
             &preview.items,
             &args.purpose,
-            until.timestamp(),
+            until,
             mode,
             consent,
         )?;
@@ -125,31 +129,33 @@ async fn grant(session: &Session, args: GrantArgs) -> Done {
     let is_gift = mode == Some(Mode::Give.as_str());
     let question = if is_gift { "gift-ask" } else { "grant-ask" };
     consent.confirm(msg!(question, peer = &args.peer)).await?;
+
     let request = Lend::new(&args.peer, args.selectors, purpose)
         .until(until)
-        .mode(mode)
+        .mode(mode.map(Word::parse))
         .terms(args.terms);
     let answer = session
         .answer(request.lease_s(lease.map(|lease| lease.as_secs())))
         .await?;
 
     // A refusal arrives together with the confirmation that the gift was delivered.
-    if is_gift
-        && session
+    if is_gift {
+        let detail = session
             .call(ShowGrant::new(&answer.grant).brief(true))
-            .await?
-            .grant
-            .given_back
-    {
-        return say(msg!("gift-not-taken", peer = args.peer));
+            .await?;
+        if detail.grant.given_back {
+            return say(msg!("gift-not-taken", peer = args.peer));
+        }
     }
     say_granted(answer)
 }
 
-/// The recipient: its petname, and the sentence that says whether its name is proven.
+/// The peer that would hold a grant, as its preview names it.
 #[derive(Clone, Copy)]
 pub struct Recipient<'a> {
+    /// Its petname.
     pub name: &'a str,
+    /// The sentence that says whether its name is proven.
     pub unproven: &'a str,
 }
 
@@ -163,31 +169,9 @@ pub fn show_leaving(
     mode: Option<&str>,
     consent: Consent,
 ) -> Done {
-    let table = tabulate(values.iter().take(VALUES_SHOWN), |item| {
-        row! {
-            "column-path" => item.path,
-            "column-value" => leaving_value(item),
-            "column-selector" => item.selector.as_ref().filter(|selector| **selector != item.path),
-            "column-about" => about_whom(&item.about),
-        }
-    });
-    let leaving = translate(msg!("leaving", peer = recipient.name));
-    let mut lines = vec![format!("{leaving} {}", recipient.unproven)];
-    lines.push(if table.is_empty() {
-        translate("leaving-nothing-yet")
-    } else {
-        draw(table)
-    });
-
-    if values.len() > VALUES_SHOWN {
-        // The node caps the preview of a column, so there may be more values.
-        let id = if values.len() < PREVIEW_MAX_VALUES {
-            "leaving-more"
-        } else {
-            "leaving-more-at-least"
-        };
-        lines.push(translate(msg!(id, count = values.len() - VALUES_SHOWN)));
-    }
+    let heading = translate(msg!("leaving", peer = recipient.name));
+    let mut lines = vec![format!("{heading} {}", recipient.unproven)];
+    lines.extend(preview_value_lines(values));
 
     lines.push(translate(msg!(
         "leaving-purpose",
@@ -198,9 +182,11 @@ pub fn show_leaving(
         None => translate("leaving-no-end"),
         Some(until) => translate(msg!("leaving-until", until)),
     });
-    let has_answer = values.iter().any(|item| item.source == SOURCE_COMPUTED);
-    let are_answers = has_answer && values.iter().all(|item| item.source == SOURCE_COMPUTED);
-    let mode = if are_answers {
+
+    // Computed answers are always lent once, whatever the mode.
+    let is_computed = |field: &FieldJson| field.source == SOURCE_COMPUTED;
+    let has_answer = values.iter().any(is_computed);
+    let mode = if has_answer && values.iter().all(is_computed) {
         "once"
     } else {
         mode.unwrap_or("follow")
@@ -221,6 +207,40 @@ pub fn show_leaving(
     print(&text)
 }
 
+/// Renders the first values of a preview as a table, and counts the rest.
+fn preview_value_lines(values: &[FieldJson]) -> Vec<String> {
+    let table = tabulate(values.iter().take(VALUES_SHOWN), preview_row);
+    let mut lines = vec![if table.is_empty() {
+        translate("leaving-nothing-yet")
+    } else {
+        draw(table)
+    }];
+
+    if values.len() > VALUES_SHOWN {
+        // The node caps the preview of a column, so there may be more values.
+        let id = if values.len() < PREVIEW_MAX_VALUES {
+            "leaving-more"
+        } else {
+            "leaving-more-at-least"
+        };
+        lines.push(translate(msg!(id, count = values.len() - VALUES_SHOWN)));
+    }
+    lines
+}
+
+fn preview_row(field: &FieldJson) -> Row {
+    let selector = field
+        .selector
+        .as_ref()
+        .filter(|selector| **selector != field.path);
+    row! {
+        "column-path" => field.path,
+        "column-value" => leaving_value(field),
+        "column-selector" => selector,
+        "column-about" => about_whom(&field.about),
+    }
+}
+
 /// Prints what was lent, until when, and whether the peer was notified.
 pub fn say_granted(answer: GrantedJson) -> Done {
     let facts = facts!(
@@ -229,6 +249,7 @@ pub fn say_granted(answer: GrantedJson) -> Done {
         selectors = answer.selectors.join(", ")
     );
     let is_gift = answer.mode == Mode::Give;
+
     say(match answer.until {
         _ if is_gift => msg!("gift-done", ..facts),
         None => msg!("grant-done", ..facts),
@@ -242,20 +263,19 @@ pub fn say_granted(answer: GrantedJson) -> Done {
         say(msg!("gift-needs-yes", ..facts))?;
     }
 
-    say(msg!(
-        if is_gift {
-            "gift-stop"
-        } else {
-            "grant-take-back"
-        },
-        ..facts
-    ))?;
-
-    answer
-        .answers_grant
-        .map_or(Ok(()), |grant| say(msg!("answers-own-loan", grant)))
+    let how_to_end = if is_gift {
+        "gift-stop"
+    } else {
+        "grant-take-back"
+    };
+    say(msg!(how_to_end, ..facts))?;
+    if let Some(grant) = answer.answers_grant {
+        say(msg!("answers-own-loan", grant))?;
+    }
+    Ok(())
 }
 
+/// A grant's row in a listing.
 pub fn row(grant: &GrantJson) -> Row {
     let details = ["column-taken-back", "column-last-delivery"];
     long_row(grant)
@@ -284,23 +304,21 @@ fn long_row(grant: &GrantJson) -> Row {
 
 /// Who lends or gives.
 fn direction(grant: &GrantJson) -> String {
-    term(
-        if grant.is_gift() {
-            "gift-direction"
-        } else {
-            "direction"
-        },
-        &grant.direction,
-    )
+    let family = if grant.is_gift() {
+        "gift-direction"
+    } else {
+        "direction"
+    };
+    term(family, &grant.direction)
 }
 
 /// Returns a grant's state in words, including which side ended it.
 fn state(grant: &GrantJson) -> String {
-    let state = match (grant.state.known(), grant.is_gift(), grant.given_back) {
-        (Some(GrantState::Revoked), true, true) => "refused",
-        (Some(GrantState::Revoked), true, false) => "stopped",
-        (Some(GrantState::Revoked), false, true) => "returned",
-        (Some(GrantState::Expired), ..) if grant.ended_early => "early",
+    let state = match grant.state.known() {
+        Some(GrantState::Revoked) if grant.is_gift() && grant.given_back => "refused",
+        Some(GrantState::Revoked) if grant.is_gift() => "stopped",
+        Some(GrantState::Revoked) if grant.given_back => "returned",
+        Some(GrantState::Expired) if grant.ended_early => "early",
         _ => grant.state.as_str(),
     };
     term("grant-state", state)
@@ -312,25 +330,25 @@ fn copy(grant: &GrantJson) -> String {
     if grant.is_held() && grant.purge == Purge::Confirmed && grant.state != GrantState::Active {
         return translate("purge-by-us");
     }
-    // The status of a loan, or of its end, comes first while it is not delivered.
-    let is_under_way =
-        grant.state == GrantState::Active || grant.unconfirmed.is(Unconfirmed::Untold);
-    if let Some(delivery) = grant.delivery.as_ref().and_then(Word::known)
-        && delivery < Delivery::Delivered
-        && is_under_way
-    {
-        return translate(format!("told-word-{}", delivery.as_str()));
+
+    // An undelivered grant or revocation matters more than the state of the purge.
+    let is_active = grant.state == GrantState::Active;
+    let is_revocation_undelivered = grant.unconfirmed.is(Unconfirmed::Untold);
+    if is_active || is_revocation_undelivered {
+        match grant.delivery.as_ref().and_then(Word::known) {
+            Some(Delivery::Queued) => return translate("told-word-queued"),
+            Some(Delivery::Kept) => return translate("told-word-kept"),
+            Some(Delivery::Delivered | Delivery::Confirmed) | None => {}
+        }
     }
 
-    let purge = grant
-        .unconfirmed
-        .as_ref()
-        .map_or(grant.purge.as_str(), Word::as_str);
     // For an active grant, the purge only concerns the selectors that were revoked.
-    if grant.state == GrantState::Active && !grant.unconfirmed.is(Unconfirmed::Untold) {
-        String::new()
-    } else {
-        term("purge", purge)
+    if is_active && !is_revocation_undelivered {
+        return String::new();
+    }
+    match &grant.unconfirmed {
+        Some(reason) => term("purge", reason.as_str()),
+        None => term("purge", grant.purge.as_str()),
     }
 }
 
@@ -346,16 +364,17 @@ pub fn reading(grant: &GrantJson, facts: &Facts) -> Facts {
 
 /// Returns the state of the purge as a sentence.
 fn purge(grant: &GrantJson) -> String {
+    if grant.is_held() {
+        return copy(grant);
+    }
+
     let facts = facts!(
         peer = &grant.peer,
         at = grant.purged_at,
         until = local_time(&grant.lease_until)
     );
-    let id = match (
-        grant.purge.known(),
-        grant.unconfirmed.as_ref().and_then(Word::known),
-    ) {
-        _ if grant.is_held() => return copy(grant),
+    let unconfirmed = grant.unconfirmed.as_ref().and_then(Word::known);
+    let id = match (grant.purge.known(), unconfirmed) {
         (Some(Purge::Confirmed), _) => "purge-said",
         (_, Some(Unconfirmed::Heard)) => "purge-unconfirmed-heard",
         (_, Some(Unconfirmed::Lost)) => "purge-unconfirmed-lost",
@@ -390,19 +409,21 @@ async fn grants(session: &Session, args: GrantsArgs) -> Done {
         return show(session, &grant).await;
     }
 
-    let direction = args
-        .given
-        .then_some(GrantDirection::Given)
-        .or(args.held.then_some(GrantDirection::Held));
+    let direction = if args.given {
+        Some(GrantDirection::Given)
+    } else if args.held {
+        Some(GrantDirection::Held)
+    } else {
+        None
+    };
+    let request = ListGrants::new().direction(direction).peer(args.peer);
     session
-        .pages(
-            ListGrants::new().direction(direction).peer(args.peer),
-            &args.page,
-        )
+        .pages(request, &args.page)
         .show("no-grants", row)
         .await
 }
 
+/// Prints a grant with its recipients, its latest log entries and its reports of use.
 async fn show(session: &Session, id: &str) -> Done {
     let GrantDetailJson {
         grant,
@@ -419,6 +440,7 @@ async fn show(session: &Session, id: &str) -> Done {
     } else {
         grant.ended_at
     };
+    let is_stored = used.iter().any(|report| report.kept);
 
     print_properties(&row! {
         "column-grant" => short_form(&grant.grant),
@@ -436,14 +458,14 @@ async fn show(session: &Session, id: &str) -> Done {
         "column-purge" => purge(&grant),
         "column-last-delivery" => grant.last_delivery,
         "column-last-use" => grant.last_use,
-        "column-uses" => uses(&grant.direction, grant.uses, used.iter().any(|report| report.kept)),
+        "column-uses" => uses(&grant.direction, grant.uses, is_stored),
         "column-agreement" => grant.agreement,
     })?;
 
     if !grant.is_held() {
-        crate::recipients::reached(&grant.peer, &grant.recipients)
-            .iter()
-            .try_for_each(|line| print(line))?;
+        for line in crate::recipients::reached(&grant.peer, &grant.recipients) {
+            print(&line)?;
+        }
     }
     if !entries.is_empty() {
         print("")?;
@@ -466,61 +488,80 @@ async fn show(session: &Session, id: &str) -> Done {
 
 /// Adds up the reports: how often each field was read, and when last.
 fn used_table(reports: &[UsedJson]) -> Table {
-    fn key(report: &UsedJson) -> impl PartialEq {
-        (
-            &report.peer,
-            &report.direction,
-            &report.path,
-            &report.reason,
-            report.kept,
-            report.downloaded,
-            &report.passed_to,
-        )
-    }
-    let mut read: Vec<(&UsedJson, u64)> = Vec::new();
-
+    let mut totals: Vec<UsageTotal<'_>> = Vec::new();
     for report in reports {
-        match read.iter_mut().find(|(other, _)| key(other) == key(report)) {
-            // The newest come last.
-            Some((last, sum)) => (*last, *sum) = (report, sum.saturating_add(report.count)),
-            None => read.push((report, report.count)),
+        match totals
+            .iter_mut()
+            .find(|total| is_same_use(total.latest, report))
+        {
+            // The reports come oldest first.
+            Some(total) => {
+                total.latest = report;
+                total.count = total.count.saturating_add(report.count);
+            }
+            None => totals.push(UsageTotal {
+                latest: report,
+                count: report.count,
+            }),
         }
     }
-
-    tabulate(&read, |&(last, count)| {
-        let mut times = uses(&last.direction, count, last.kept);
-        if last.downloaded {
-            times = translate(msg!("used-downloaded", count));
-        }
-        if let Some(name) = &last.passed_to {
-            times = translate(msg!("recipients-used", name, count));
-        }
-        if let Some(reason) = &last.reason {
-            times = format!("{times} ({reason})");
-        }
-
-        row! {
-            "column-peer" => last.peer,
-            "column-path" => last.path,
-            "column-uses" => times,
-            "column-last-use" => (count > 0).then_some(last.to),
-        }
-    })
+    tabulate(totals, usage_row)
 }
 
-/// Who read how often, and whether a system keeps it.
-fn uses(direction: &Word<GrantDirection>, count: u64, is_kept: bool) -> String {
-    let (read, kept) = if *direction == GrantDirection::Held {
+/// The sum of the reports of one kind of use.
+struct UsageTotal<'a> {
+    latest: &'a UsedJson,
+    count: u64,
+}
+
+/// Whether two reports are about the same field, used in the same way.
+fn is_same_use(a: &UsedJson, b: &UsedJson) -> bool {
+    a.peer == b.peer
+        && a.direction == b.direction
+        && a.path == b.path
+        && a.reason == b.reason
+        && a.kept == b.kept
+        && a.downloaded == b.downloaded
+        && a.passed_to == b.passed_to
+}
+
+fn usage_row(total: UsageTotal<'_>) -> Row {
+    let UsageTotal { latest, count } = total;
+    let mut description = if let Some(name) = &latest.passed_to {
+        translate(msg!("recipients-used", name, count))
+    } else if latest.downloaded {
+        translate(msg!("used-downloaded", count))
+    } else {
+        uses(&latest.direction, count, latest.kept)
+    };
+    if let Some(reason) = &latest.reason {
+        description = format!("{description} ({reason})");
+    }
+
+    row! {
+        "column-peer" => latest.peer,
+        "column-path" => latest.path,
+        "column-uses" => description,
+        "column-last-use" => (count > 0).then_some(latest.to),
+    }
+}
+
+/// Says who read a value how often, and whether one of the holder's systems stores it.
+fn uses(direction: &Word<GrantDirection>, count: u64, is_stored: bool) -> String {
+    let (reads_id, stored_id) = if *direction == GrantDirection::Held {
         ("used-by-us", "used-kept-by-us")
     } else {
         ("used-by-them", "used-kept")
     };
-    let read = translate(msg!(read, count));
-    let kept = translate(kept);
-    match (count, is_kept) {
-        (0, true) => kept,
-        (_, true) => format!("{read}, {kept}"),
-        (_, false) => read,
+    let reads = translate(msg!(reads_id, count));
+    let stored = translate(stored_id);
+
+    if !is_stored {
+        reads
+    } else if count == 0 {
+        stored
+    } else {
+        format!("{reads}, {stored}")
     }
 }
 
@@ -544,41 +585,42 @@ async fn used(session: &Session, args: UsedArgs) -> Done {
 }
 
 /// Prints whether the peer knows that a grant ended, and if not, until when it can read its copy.
-pub fn say_heard(told: &[ToldJson], revoked: Option<&RevokedJson>) -> Done {
-    let Some(told) = told.first() else {
+pub fn say_heard(statuses: &[ToldJson], revoked: Option<&RevokedJson>) -> Done {
+    let Some(status) = statuses.first() else {
         return Ok(());
     };
     let until = revoked
         .map(|revoked| local_time(&revoked.lease_until))
         .unwrap_or_default();
-    let mut progress = Progress::of_reply(told);
+
+    let mut progress = Progress::of_reply(status);
     if progress.delivery == Delivery::Delivered
         && revoked.is_some_and(|revoked| revoked.purge == Purge::Confirmed)
     {
         progress.delivery = Delivery::Confirmed;
     }
-    if progress
-        == (Progress {
-            delivery: Delivery::Queued,
-            because: Some(Hindrance::Unrecognised),
-        })
-    {
-        return say_with_try(msg!("unrecognised-revoked", peer = &told.peer, until));
+
+    if progress.delivery == Delivery::Queued && progress.because == Some(Hindrance::Unrecognised) {
+        return say_with_try(msg!("unrecognised-revoked", peer = &status.peer, until));
     }
 
-    say(progress.of_end(&told.peer, &[]))?;
+    say(progress.of_end(&status.peer, &[]))?;
     if progress.delivery < Delivery::Delivered && !until.is_empty() {
-        say(msg!("revoke-readable", peer = &told.peer, until))?;
+        say(msg!("revoke-readable", peer = &status.peer, until))?;
     }
     Ok(())
 }
 
 /// Names each company's latest unusual month among these reports, and how to ask about it.
 fn say_unusual(reports: &[UsedJson]) -> Done {
-    let latest: BTreeMap<_, _> = reports
-        .iter()
-        .filter_map(|one| Some((&one.peer, (&one.at, one.unusual.as_ref()?))))
-        .collect();
+    // The reports come oldest first, so each peer's latest one stays.
+    let mut latest = BTreeMap::new();
+    for report in reports {
+        if let Some(unusual) = &report.unusual {
+            latest.insert(&report.peer, (&report.at, unusual));
+        }
+    }
+
     for (peer, (at, unusual)) in latest {
         let facts = facts!(
             peer,
@@ -587,6 +629,7 @@ fn say_unusual(reports: &[UsedJson]) -> Done {
             usual = unusual.usual
         );
         say(msg!("watching-unusual", ..facts))?;
+
         let question = translate(msg!("watching-question", ..facts));
         let line = format!(
             "allod rights request {} access --text {}",

@@ -46,6 +46,8 @@ const HELD_BACK_SHOWN: usize = 20;
 /// Names of records in one sentence.
 const NAMES_SHOWN: usize = 3;
 
+/// Runs the `import` command. `after_payments` prints a summary, and is awaited only if payments
+/// were imported.
 pub async fn import(
     session: &Session,
     args: ImportArgs,
@@ -59,88 +61,119 @@ pub async fn import(
     }
 
     let mut batch = Batch::new(session, &args);
-    let (all, failed) = batch.bring().await?;
-    // Without `--json`, each failure was printed already.
-    let failed = failed.map_or(Ok(()), |ending| {
-        Err(if is_json() {
-            ending
-        } else {
-            CliError::Reported(ending.exit())
-        })
-    });
-    let Some(mut all) = all else {
-        return failed.and(Err(CliError::failed(Code::Invalid, "cli-import-no-file")));
+    let batch::BatchOutcome {
+        totals,
+        first_failure,
+    } = batch.bring().await?;
+    let outcome = match first_failure {
+        None => Ok(()),
+        Some(error) if is_json() => Err(error),
+        // Without `--json`, each failure was printed already.
+        Some(error) => Err(CliError::Reported(error.exit())),
+    };
+    let Some(mut totals) = totals else {
+        outcome?;
+        return Err(CliError::failed(Code::Invalid, "cli-import-no-file"));
     };
 
     if !is_json() {
-        show(&args, &all)?;
-        if let Some(count) = all.numbered {
+        show(&args, &totals)?;
+        if let Some(count) = totals.numbered {
             say(msg!("customer-list-numbered", count))?;
         }
-        if all.has_payments() && !args.dry_run && all.records <= SUMMED_RECORDS_MAX {
+        if totals.has_payments() && !args.dry_run && totals.records <= SUMMED_RECORDS_MAX {
             after_payments.await?;
         }
     }
 
     // No confirmation can release these, so there is no prompt. They were listed with the skipped
     // parts.
-    let about_others: Vec<HeldBackJson> = all
+    let about_others: Vec<HeldBackJson> = totals
         .held_back
         .extract_if(.., |held| held.about_other)
         .collect();
-    let is_asked =
-        !args.yes && !args.dry_run && asking::has_terminal() && !all.held_back.is_empty();
-    if is_asked && !agrees(&all.held_back, all.held_back_more, "import-would-reach").await? {
-        notice("import-not-released");
-    } else if is_asked {
-        for answer in batch.again_with_yes(all.import.as_deref()).await? {
-            release(&mut all, answer.brought);
-        }
-        if !is_json() {
-            say("import-released")?;
-        }
-    } else if !all.held_back.is_empty() && !is_json() {
-        let id = if args.dry_run {
-            "import-would-reach"
-        } else {
-            "import-held-back"
-        };
-        print(&reach(
-            &all.held_back,
-            all.held_back_more,
-            id,
-            &typed_again(&args),
-        ))?;
+    if !totals.held_back.is_empty() {
+        resolve_held_back(&batch, &args, &mut totals).await?;
     }
 
-    all.held_back.extend(about_others);
+    totals.held_back.extend(about_others);
     if is_json() {
-        print_json(&all)?;
+        print_json(&totals)?;
     }
 
-    let skipped = all.skipped.len();
-    failed?;
+    let skipped = totals.skipped.len();
+    outcome?;
     if args.strict && skipped > 0 {
         return Err(CliError::failed(
             Code::Failed,
             msg!("cli-import-skipped", count = skipped),
         ));
     }
-    if args.strict && !all.held_back.is_empty() {
+    if args.strict && !totals.held_back.is_empty() {
         return Err(CliError::failed(Code::Failed, "cli-import-held-back"));
     }
     Ok(())
 }
 
+/// Handles the values that were not imported because the change would reach a peer. At a terminal
+/// it asks whether to import them, and otherwise it says how to.
+async fn resolve_held_back(
+    batch: &Batch<'_>,
+    args: &ImportArgs,
+    totals: &mut ImportedJson,
+) -> Done {
+    let should_prompt = !args.yes && !args.dry_run && asking::has_terminal();
+    if !should_prompt {
+        if !is_json() {
+            let id = if args.dry_run {
+                "import-would-reach"
+            } else {
+                "import-held-back"
+            };
+            let command = typed_again(args);
+            print(&reach(
+                &totals.held_back,
+                totals.held_back_more,
+                id,
+                &command,
+            ))?;
+        }
+        return Ok(());
+    }
+
+    if !agrees(
+        &totals.held_back,
+        totals.held_back_more,
+        "import-would-reach",
+    )
+    .await?
+    {
+        notice("import-not-released");
+        return Ok(());
+    }
+
+    for answer in batch.again_with_yes(totals.import.as_deref()).await? {
+        release(totals, answer.brought);
+    }
+    if !is_json() {
+        say("import-released")?;
+    }
+    Ok(())
+}
+
 /// Counts the records that were held back at first and imported after confirmation.
-fn release(all: &mut ImportedJson, released: Vec<BroughtJson>) {
-    all.held_back = Vec::new();
-    all.held_back_more = 0;
+fn release(totals: &mut ImportedJson, released: Vec<BroughtJson>) {
+    totals.held_back = Vec::new();
+    totals.held_back_more = 0;
     for item in released {
-        if all.brought.iter().all(|known| known.record != item.record) {
-            all.brought.push(item);
-            all.changed += 1;
-            all.unchanged = all.unchanged.saturating_sub(1);
+        if totals
+            .brought
+            .iter()
+            .all(|known| known.record != item.record)
+        {
+            totals.brought.push(item);
+            totals.changed += 1;
+            totals.unchanged = totals.unchanged.saturating_sub(1);
         }
     }
 }
@@ -153,30 +186,27 @@ async fn agrees(held: &[HeldBackJson], more: u64, heading: &str) -> Done<bool> {
 
 /// Rebuilds the command line, so that a hint can add an option to it.
 fn typed_again(args: &ImportArgs) -> String {
-    let mut again = vec!["allod import".to_owned()];
-    again.extend(
-        args.file
-            .iter()
-            .map(|path| for_shell(&plain(&path.display().to_string()))),
-    );
+    let mut parts = vec!["allod import".to_owned()];
+    for path in &args.file {
+        parts.push(for_shell(&plain(&path.display().to_string())));
+    }
     if args.me {
-        again.push("--me".to_owned());
+        parts.push("--me".to_owned());
     }
 
     let map = args.map.as_ref().map(|path| path.display().to_string());
-    for (option, word) in [
+    for (option, value) in [
         ("--kind", &args.kind),
         ("--format", &args.format),
         ("--map", &map),
         ("--about", &args.about),
         ("--number", &args.number),
     ] {
-        again.extend(
-            word.iter()
-                .map(|word| format!("{option} {}", for_shell(&plain(word)))),
-        );
+        if let Some(value) = value {
+            parts.push(format!("{option} {}", for_shell(&plain(value))));
+        }
     }
-    again.join(" ")
+    parts.join(" ")
 }
 
 /// The names of those whom a change would reach.
@@ -190,6 +220,8 @@ fn peers(held: &[HeldBackJson]) -> Facts {
     facts!(count = names.len(), peers = names.join(", "))
 }
 
+/// Renders the held-back changes as a table below the message `id`, which may suggest the command
+/// line `again`. `more` counts the changes that the node did not list.
 fn reach(held: &[HeldBackJson], more: u64, id: &str, again: &str) -> String {
     let table = tabulate(held.iter().take(HELD_BACK_SHOWN), |held| {
         row! {
@@ -199,6 +231,7 @@ fn reach(held: &[HeldBackJson], more: u64, id: &str, again: &str) -> String {
             "column-peer" => held.peer,
         }
     });
+
     let more = (held.len().saturating_sub(HELD_BACK_SHOWN)) as u64 + more;
     let mut lines = vec![translate(msg!(id, again, ..peers(held))), draw(table)];
     if more > 0 {
@@ -210,19 +243,28 @@ fn reach(held: &[HeldBackJson], more: u64, id: &str, again: &str) -> String {
 /// Returns where and why a part was skipped, in the reader's language. Messages that only a newer
 /// node knows stay in English.
 fn skipped_row(item: &SkippedJson) -> Row {
-    let (place, why) = match lang() != Lang::English && has_message(&item.id) {
-        true => allod_messages::skipped(lang(), &item.id, &Facts::of_map(&item.facts)),
-        false => (item.r#where.clone(), item.why.clone()),
+    let (location, why) = if lang() != Lang::English && has_message(&item.id) {
+        allod_messages::skipped(lang(), &item.id, &Facts::of_map(&item.facts))
+    } else {
+        (item.r#where.clone(), item.why.clone())
     };
     row! {
-        "column-where" => item.file.iter().chain([&place]).join(", "),
+        "column-where" => item.file.iter().chain([&location]).join(", "),
         "column-why" => short_form(&why),
     }
 }
 
 /// Prints what was imported and where to find it.
 fn show(args: &ImportArgs, answer: &ImportedJson) -> Done {
-    let brought = &answer.brought[..];
+    print_counts(args, answer)?;
+    print_next_step(args, answer)?;
+    show_tables(args, answer)?;
+    show_skipped(args, answer)
+}
+
+/// Prints how many records were added, changed and left as they were.
+fn print_counts(args: &ImportArgs, answer: &ImportedJson) -> Done {
+    let records = &answer.brought;
     if let Some(mails) = answer.mails {
         say(msg!("companies-mail-read", count = mails))?;
     }
@@ -237,7 +279,7 @@ fn show(args: &ImportArgs, answer: &ImportedJson) -> Done {
     } else {
         "import-changed"
     };
-    let (new, old): (Vec<_>, Vec<_>) = brought
+    let (new, old): (Vec<_>, Vec<_>) = records
         .iter()
         .partition(|item| item.state == BroughtState::New);
 
@@ -258,7 +300,7 @@ fn show(args: &ImportArgs, answer: &ImportedJson) -> Done {
     } else {
         0
     };
-    let is_all = u64::from(brought.is_empty());
+    let is_all = u64::from(records.is_empty());
     for (id, count) in [
         ("import-unchanged", unchanged),
         ("import-stay-removed", answer.stay_removed),
@@ -279,33 +321,48 @@ fn show(args: &ImportArgs, answer: &ImportedJson) -> Done {
     {
         say(msg!("import-other-papers", count))?;
     }
+    Ok(())
+}
 
-    match brought {
-        _ if args.dry_run => say("import-dry")?,
-        _ if answer.format == "mail" => say("companies-next-list")?,
-        _ if answer.is_health() => say("import-look-at-health")?,
-        [] => {}
-        [only] => say(msg!("import-look", record = &only.record))?,
-        many => match kind_of(&many.iter().collect_vec()) {
-            kind if kind.is_empty() => say("import-look-at-all")?,
-            kind => say(msg!("import-look-at-kind", kind))?,
-        },
+/// Suggests the command that shows what was imported.
+fn print_next_step(args: &ImportArgs, answer: &ImportedJson) -> Done {
+    if args.dry_run {
+        return say("import-dry");
+    }
+    if answer.format == "mail" {
+        return say("companies-next-list");
+    }
+    if answer.is_health() {
+        return say("import-look-at-health");
     }
 
-    show_tables(args, answer)?;
-    show_skipped(args, answer)
+    match &answer.brought[..] {
+        [] => Ok(()),
+        [only] => say(msg!("import-look", record = &only.record)),
+        many => {
+            let kind = kind_of(&many.iter().collect_vec());
+            if kind.is_empty() {
+                say("import-look-at-all")
+            } else {
+                say(msg!("import-look-at-kind", kind))
+            }
+        }
+    }
 }
 
 /// Prints how tables were read without a prompt, and how to correct that. For a single table, it
 /// shows the first payments.
 fn show_tables(args: &ImportArgs, answer: &ImportedJson) -> Done {
-    let any_read = answer
+    // With `--ask` the person has seen the rows already.
+    if args.ask || answer.new + answer.changed == 0 {
+        return Ok(());
+    }
+
+    let has_read_table = answer
         .files
         .iter()
         .any(|file| file.state == ImportedFileState::Read && file.table.is_some());
-    let is_shown = args.ask || answer.new + answer.changed == 0;
     match &answer.table {
-        _ if is_shown => return Ok(()),
         Some(table) if table.has_preview() => {
             let heading = if table.remembered {
                 "table-read-as-before"
@@ -314,7 +371,7 @@ fn show_tables(args: &ImportArgs, answer: &ImportedJson) -> Done {
             };
             print(&table_map::preview(table, heading))?;
         }
-        None if any_read => {}
+        None if has_read_table => {}
         _ => return Ok(()),
     }
     say(msg!("table-correct", again = typed_again(args)))
@@ -330,19 +387,21 @@ fn kind_of(items: &[&BroughtJson]) -> String {
 
 /// The names of the first few records, and the number of the others.
 fn names(items: &[&BroughtJson], count: u64) -> String {
-    let most = if count as usize > NAMES_SHOWN + 1 {
+    // A single further name is shown rather than counted.
+    let limit = if count as usize > NAMES_SHOWN + 1 {
         NAMES_SHOWN
     } else {
         NAMES_SHOWN + 1
     };
-    let named = items
+    let shown = items
         .iter()
         .filter_map(|item| item.name.as_deref())
-        .take(most)
+        .take(limit)
         .collect_vec();
-    let more = count - named.len() as u64;
-    let names = named.join(", ");
-    if named.is_empty() || more == 0 {
+
+    let more = count - shown.len() as u64;
+    let names = shown.join(", ");
+    if shown.is_empty() || more == 0 {
         return names;
     }
     translate(msg!("import-names-more", names, count = more))
@@ -362,12 +421,12 @@ fn show_skipped(args: &ImportArgs, answer: &ImportedJson) -> Done {
             .first()
             .map(|path| path.display().to_string())
             .unwrap_or_default();
-        let is_told = u64::from(args.kind.is_some());
+        let has_kind = u64::from(args.kind.is_some());
         let kind = args.kind.as_text();
         say(msg!(
             "import-more-skipped",
             count = skipped.len() - SKIPPED_SHOWN,
-            is_told,
+            is_told = has_kind,
             kind,
             file
         ))?;
@@ -397,7 +456,7 @@ fn files_of(import: &ImportJson) -> String {
     }
     match &import.files[..] {
         [] => String::new(),
-        [one] => safe_text(one),
+        [only] => safe_text(only),
         [first, others @ ..] => translate(msg!(
             "import-names-more",
             names = first,
@@ -406,15 +465,15 @@ fn files_of(import: &ImportJson) -> String {
     }
 }
 
-/// What the mailboxes brought, if the id names such an import that is not undone yet.
+/// If `id` names an import from the mail accounts that is not undone yet, returns what it imported.
 async fn mailed(session: &Session, id: &str) -> Done<Option<String>> {
-    let Some(beginning) = ImportId::beginning(id) else {
+    let Some(prefix) = ImportId::beginning(id) else {
         return Ok(None);
     };
 
     let mut after = None;
-    let is_named = |one: &ImportJson| {
-        ImportId::beginning(&one.import).is_some_and(|id| id.starts_with(&beginning))
+    let has_prefix = |import: &ImportJson| {
+        ImportId::beginning(&import.import).is_some_and(|id| id.starts_with(&prefix))
     };
     loop {
         let page = session
@@ -424,18 +483,18 @@ async fn mailed(session: &Session, id: &str) -> Done<Option<String>> {
             })
             .await?;
         after = page.next;
-        let found = page.items.into_iter().find(is_named);
+        let found = page.items.into_iter().find(has_prefix);
         if found.is_some() || after.is_none() {
             return Ok(found
-                .filter(|one| one.undone.is_none())
-                .and_then(|one| one.from_mailbox));
+                .filter(|import| import.undone.is_none())
+                .and_then(|import| import.from_mailbox));
         }
     }
 }
 
 async fn undo(session: &Session, id: &str, args: &ImportArgs) -> Done {
-    let mailed = mailed(session, id).await?;
-    if let Some(what) = mailed.as_ref()
+    let mail_import = mailed(session, id).await?;
+    if let Some(what) = mail_import.as_ref()
         && !args.yes
     {
         remark(msg!("import-mailed-for-good", what));
@@ -444,18 +503,13 @@ async fn undo(session: &Session, id: &str, args: &ImportArgs) -> Done {
             .await?;
     }
 
-    let undone = |yes: bool| session.call_within(UndoImport::new(id).yes(yes), IMPORT_DEADLINE);
-    let mut answer = undone(args.yes).await?;
+    let mut answer = send_undo(session, UndoImport::new(id).yes(args.yes)).await?;
     let is_held = !answer.held_back.is_empty();
     if is_held && !args.yes && asking::has_terminal() {
-        if agrees(
-            &answer.held_back,
-            answer.held_back_more,
-            "import-undo-would-reach",
-        )
-        .await?
-        {
-            let first = std::mem::replace(&mut answer, undone(true).await?);
+        let heading = "import-undo-would-reach";
+        if agrees(&answer.held_back, answer.held_back_more, heading).await? {
+            let second = send_undo(session, UndoImport::new(id).yes(true)).await?;
+            let first = std::mem::replace(&mut answer, second);
             answer.removed += first.removed;
             answer.restored += first.restored;
             answer.kept += first.kept;
@@ -470,13 +524,13 @@ async fn undo(session: &Session, id: &str, args: &ImportArgs) -> Done {
         ))?;
     }
 
-    let gone = if mailed.is_some() {
+    let removed_id = if mail_import.is_some() {
         "import-mailed-undone"
     } else {
         "import-undone"
     };
     let mut counts = vec![
-        (gone, answer.removed),
+        (removed_id, answer.removed),
         ("import-restored", answer.restored),
         ("import-kept", answer.kept),
     ];
@@ -487,13 +541,20 @@ async fn undo(session: &Session, id: &str, args: &ImportArgs) -> Done {
     } else if counts.is_empty() && answer.held_back.is_empty() {
         say("import-nothing-to-undo")?;
     } else {
-        counts
-            .into_iter()
-            .try_for_each(|(id, count)| say(msg!(id, count)))?;
+        for (id, count) in counts {
+            say(msg!(id, count))?;
+        }
     }
 
     if args.strict && !answer.held_back.is_empty() {
         return Err(CliError::failed(Code::Failed, "cli-import-held-back"));
     }
     Ok(())
+}
+
+async fn send_undo(
+    session: &Session,
+    request: UndoImport,
+) -> Done<<UndoImport as allod_api::Request>::Answer> {
+    session.call_within(request, IMPORT_DEADLINE).await
 }

@@ -6,7 +6,7 @@ use allod_api::{
     AVERAGED, ContractJson, FoundJson, IN_BED, ImportedJson, Items, LEFT_OUT, ListContracts,
     RunQuery, Search, ShowInsights, SumJson, SumPeriod, Text, UndoneJson, value_text,
 };
-use allod_core::finance::{CARD, sums::INCOME};
+use allod_finance::{CARD, sums::INCOME};
 use allod_messages::{
     insights::{
         figures::{

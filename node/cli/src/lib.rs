@@ -1,7 +1,8 @@
 //! The commands of `allod`. They reach a running node only through the operations of `allod-api`.
 //!
-//! [`terminal`] has what all commands share. Each other module has the commands of one feature, in
-//! a `commands!` table.
+//! [`CliCommand`] is a parsed command line, and runs with a [`terminal::Session`]. [`terminal`] has
+//! what all commands share: output, prompts and errors. Each other module has the commands of one
+//! feature, in a `commands!` table.
 
 #[macro_use]
 extern crate allod_messages;
@@ -16,16 +17,28 @@ macro_rules! commands {
             $($(#[$attribute])* $verb($options),)+
         }
 
+        /// Returns the help notes of this feature's command `verb`, which has no hyphens.
         pub fn notes(verb: &str) -> Option<$crate::terminal::notes::Notes> {
-            None$(.or_else(|| verb.eq_ignore_ascii_case(stringify!($verb)).then(|| $notes)))+
+            $(
+                if verb.eq_ignore_ascii_case(stringify!($verb)) {
+                    return Some($notes);
+                }
+            )+
+            None
         }
 
         impl CliCommand {
-            pub async fn run(self, session: &$crate::terminal::Session) -> $crate::terminal::error::Done {
-                match self {
-                    $(Self::$verb(options) => futures::FutureExt::boxed_local($run(session, options)),)+
-                }
-                .await
+            /// Runs the command's function.
+            pub async fn run(
+                self,
+                session: &$crate::terminal::Session,
+            ) -> $crate::terminal::error::Done {
+                let command = match self {
+                    $(Self::$verb(options) => {
+                        futures::FutureExt::boxed_local($run(session, options))
+                    })+
+                };
+                command.await
             }
         }
     };
@@ -98,17 +111,27 @@ macro_rules! features {
         }
 
         impl CliCommand {
+            /// Runs the command. One that ends early after printing its JSON has succeeded.
             pub async fn run(self, session: &Session) -> Done {
                 let outcome = match self {
                     $(Self::$feature(verb) => verb.run(session).await,)+
                 };
-                if matches!(outcome, Err(terminal::CliError::Finished)) { Ok(()) } else { outcome }
+                match outcome {
+                    Err(terminal::CliError::Finished) => Ok(()),
+                    other => other,
+                }
             }
         }
 
+        /// Returns the help notes of the command `verb`. An unknown command has empty ones.
         pub fn notes(verb: &str) -> Notes {
             let verb = verb.replace('-', "");
-            None$(.or_else(|| $feature::notes(&verb)))+.unwrap_or_default()
+            $(
+                if let Some(notes) = $feature::notes(&verb) {
+                    return notes;
+                }
+            )+
+            Notes::default()
         }
     };
 }

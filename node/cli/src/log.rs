@@ -58,6 +58,7 @@ async fn log(session: &Session, args: LogArgs) -> Done {
 /// person, so it is hidden.
 const UNSAID: &str = "log-mailbox";
 
+/// An entry's row in a table. A hidden entry has no cells.
 pub fn row(entry: &EntryJson) -> Row {
     if entry.summary_of.id == UNSAID {
         return Row::new();
@@ -74,52 +75,31 @@ pub fn row(entry: &EntryJson) -> Row {
 /// Returns what an entry did in a few words. The node's English summary is the fallback if the
 /// catalogue has none.
 fn summary(entry: &EntryJson) -> String {
-    let sent = short_form(&entry.summary);
-    if lang() == Lang::English && !sent.is_empty() {
-        return sent;
+    let english = short_form(&entry.summary);
+    if lang() == Lang::English && !english.is_empty() {
+        return english;
     }
-    line(&entry.summary_of).unwrap_or(if sent.is_empty() {
-        safe_text(&entry.kind)
-    } else {
-        sent
-    })
+
+    match line(&entry.summary_of) {
+        Some(translated) => translated,
+        None if english.is_empty() => safe_text(&entry.kind),
+        None => english,
+    }
 }
 
+/// Translates a line of the node, if the catalogue has its message.
 fn line(line: &LineJson) -> Option<String> {
     has_message(&line.id).then(|| translate(msg!(line.id, ..Facts::of_map(&line.facts))))
 }
 
+/// Prints the entries, and then new ones as they come, until the node stops.
 async fn follow(session: &Session, request: &ReadLog, page: &PagingArgs) -> Done {
     // Subscribe before reading the first page, so that no entry is missed in between.
     let mut events = session.client.watch_all().await.explained(session)?;
     let mut cursor = page.after.clone();
     let mut shown = HashSet::new();
     loop {
-        loop {
-            let answer: Items<Value> = answers::read(
-                &session
-                    .json(request.to_call().page(500, cursor.as_deref()))
-                    .await?,
-            )?;
-            for json in &answer.items {
-                let entry: EntryJson = answers::read(json)?;
-                // Remembering only the highest sequence is not enough, since entries are sorted by
-                // time and a clock may have been set back.
-                if shown.insert((safe_text(&entry.log), entry.seq)) {
-                    if is_json() {
-                        print_json(json)?
-                    } else {
-                        show_line(&entry)?
-                    }
-                }
-            }
-
-            still_read()?;
-            if answer.next.is_none() || answer.next == cursor {
-                break;
-            }
-            cursor = answer.next;
-        }
+        print_new_entries(session, request, &mut cursor, &mut shown).await?;
 
         if events.next().await.explained(session)?.is_none() {
             return Err(CliError::failed(Code::NotRunning, "cli-node-stopped"));
@@ -129,6 +109,39 @@ async fn follow(session: &Session, request: &ReadLog, page: &PagingArgs) -> Done
         // A large company lists customer by customer, with a dot in its cursors. A new entry can
         // then be on any page.
         cursor.take_if(|cursor| cursor.contains('.'));
+    }
+}
+
+/// Prints the entries from `cursor` on whose log and sequence are not in `shown` yet. It leaves the
+/// cursor at the last page.
+async fn print_new_entries(
+    session: &Session,
+    request: &ReadLog,
+    cursor: &mut Option<String>,
+    shown: &mut HashSet<(String, u64)>,
+) -> Done {
+    loop {
+        let call = request.to_call().page(500, cursor.as_deref());
+        let page: Items<Value> = answers::read(&session.json(call).await?)?;
+        for json in &page.items {
+            let entry: EntryJson = answers::read(json)?;
+            // Remembering only the highest sequence is not enough, since entries are sorted by time
+            // and a clock may have been set back.
+            if !shown.insert((safe_text(&entry.log), entry.seq)) {
+                continue;
+            }
+            if is_json() {
+                print_json(json)?;
+            } else {
+                show_line(&entry)?;
+            }
+        }
+
+        still_read()?;
+        if page.next.is_none() || page.next == *cursor {
+            return Ok(());
+        }
+        *cursor = page.next;
     }
 }
 
@@ -153,11 +166,12 @@ async fn verify(session: &Session, peer: Option<&str>) -> Done {
     } else if answer.ok {
         say(msg!("verify-ok", count = answer.entries))?;
     } else {
-        for (place, gap) in answer.gaps.iter().enumerate() {
-            let known = answer.gaps_of.get(place).and_then(line);
-            print(&known.unwrap_or_else(|| short_form(gap)))?;
+        for (index, gap) in answer.gaps.iter().enumerate() {
+            let translated = answer.gaps_of.get(index).and_then(line);
+            print(&translated.unwrap_or_else(|| short_form(gap)))?;
         }
     }
+
     if answer.ok {
         Ok(())
     } else {

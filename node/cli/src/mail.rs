@@ -1,4 +1,4 @@
-//! The command `mail`, and the reading of the connected mailboxes.
+//! The `mail` command, which connects, lists, syncs and removes the person's mail accounts.
 
 mod sync;
 
@@ -62,28 +62,27 @@ pub struct AddArgs {
 }
 
 async fn mail(session: &Session, args: ActionArgs<MailVerb>) -> Done {
-    match args
+    let action = args
         .action
-        .unwrap_or_else(|| MailVerb::List(PagingArgs::default()))
-    {
+        .unwrap_or_else(|| MailVerb::List(PagingArgs::default()));
+    match action {
         MailVerb::Add(args) => add(session, args).await,
         MailVerb::List(page) => list(session, &page).await,
         MailVerb::Sync(args) => sync::sync(session, args).await,
         MailVerb::Remove { address } => {
+            let request = RemoveMailbox::new(&address);
             session
-                .order(
-                    RemoveMailbox::new(&address),
-                    msg!("mailbox-removed", mailbox = address),
-                )
+                .order(request, msg!("mailbox-removed", mailbox = address))
                 .await
         }
     }
 }
 
+/// Connects a mail account. The person confirms the servers before the password is read.
 async fn add(session: &Session, args: AddArgs) -> Done {
     let every = typed_duration("--every", args.every.as_deref())?;
     let ca = args.ca.as_deref().map(read_text).transpose()?;
-    let given = FindMailServers {
+    let lookup = FindMailServers {
         mailbox: args.address,
         imap: args.imap,
         smtp: args.smtp,
@@ -96,7 +95,7 @@ async fn add(session: &Session, args: AddArgs) -> Done {
         user,
         app_password,
         connected,
-    } = session.call(given).await?;
+    } = session.call(lookup).await?;
     let facts = facts!(mailbox = &mailbox, user = &user, imap = &imap);
 
     // Whoever is asked sees the servers first, even with `--json`.
@@ -121,15 +120,14 @@ async fn add(session: &Session, args: AddArgs) -> Done {
 
     consent.confirm("mailbox-confirm").await?;
     let password = password(args.password_file.as_deref(), &facts).await?;
-    let request = AddMailbox::new(
-        mailbox,
-        Secret::new(password.trim_end_matches(['\r', '\n'])),
-    )
-    .imap((!connected).then_some(imap))
-    .smtp(smtp)
-    .user(user)
-    .ca(ca.as_deref())
-    .every_s(every.map(|every| every.as_secs()));
+    let password = Secret::new(password.trim_end_matches(['\r', '\n']));
+    let imap = if connected { None } else { Some(imap) };
+    let request = AddMailbox::new(mailbox, password)
+        .imap(imap)
+        .smtp(smtp)
+        .user(user)
+        .ca(ca.as_deref())
+        .every_s(every.map(|every| every.as_secs()));
 
     let done = if connected {
         "mailbox-added-again"
@@ -164,19 +162,22 @@ fn read_text(path: &Path) -> Done<Zeroizing<String>> {
 async fn list(session: &Session, page: &PagingArgs) -> Done {
     let mut pages = session.list(ListMailboxes::new(), page);
     let mailboxes = pages.answer_or("mailbox-none").await?;
-    print_table(&mailboxes, |one| {
+    print_table(&mailboxes, |account| {
         row! {
-            "mailbox-column-address" => one.mailbox,
-            "mailbox-column-state" => translate(one.state.message()),
-            "mailbox-column-last" => one.last,
-            "mailbox-column-mails" => one.mails,
+            "mailbox-column-address" => account.mailbox,
+            "mailbox-column-state" => translate(account.state.message()),
+            "mailbox-column-last" => account.last,
+            "mailbox-column-mails" => account.mails,
         }
     })?;
 
-    for one in mailboxes.iter().filter(|one| one.state.is_failing()) {
+    for account in mailboxes
+        .iter()
+        .filter(|account| account.state.is_failing())
+    {
         say_with_try(msg!(
-            format!("{}-why", one.state.message()),
-            mailbox = &one.mailbox
+            format!("{}-why", account.state.message()),
+            mailbox = &account.mailbox
         ))?;
     }
 

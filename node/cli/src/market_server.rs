@@ -1,4 +1,5 @@
-//! The commands `market serve`, `ban`, `link`, `unlink`, `restored` and `moved`.
+//! The commands of a market's operator: `market serve`, `ban`, `link`, `unlink`, `restored` and
+//! `moved`.
 
 use std::{io::ErrorKind, net::SocketAddr, path::PathBuf, sync::Arc, time::Duration};
 
@@ -68,7 +69,8 @@ pub struct Serve {
     tls_key: Option<PathBuf>,
     #[arg(long, value_name = "T", default_value = "10m")]
     round: String,
-    #[arg(long, value_name = "MIB", default_value_t = 16_384, value_parser = clap::value_parser!(u32).range(1..))]
+    #[arg(long, value_name = "MIB", default_value_t = 16_384)]
+    #[arg(value_parser = clap::value_parser!(u32).range(1..))]
     size: u32,
     #[arg(long, value_name = "N", default_value_t = 1)]
     #[arg(value_parser = clap::value_parser!(u32).range(1..=i64::from(MARKET_SCALE_MAX)))]
@@ -83,27 +85,37 @@ pub struct Serve {
     category: Vec<String>,
 }
 
+/// Runs an operator's command on the market in the session's home.
 pub async fn run(session: &Session, command: OperatorCommand) -> Done {
-    let explained = |error| explain(session, error);
-    let open = || Operator::open(&session.home).map_err(explained);
+    let to_cli = |error| explain(session, error);
+    let open = || Operator::open(&session.home).map_err(to_cli);
     match command {
         OperatorCommand::Serve(args) => serve(session, config(session, *args)?).await,
         OperatorCommand::Ban {
-            what: Some(what),
+            what: Some(target),
             undo,
-        } => ban(session, &mut open()?, &what, undo),
-        OperatorCommand::Ban { what: None, .. } => list_bans(&open()?.bans().map_err(explained)?),
+        } => {
+            let mut operator = open()?;
+            let target = parse_ban(session, &operator, &target)?;
+            if undo {
+                lift_ban(session, &mut operator, &target)
+            } else {
+                add_ban(session, &mut operator, &target)
+            }
+        }
+        OperatorCommand::Ban { what: None, .. } => list_bans(&open()?.bans().map_err(to_cli)?),
         OperatorCommand::Link { url } => {
             let url = url.as_deref().map(address).transpose()?;
             let mut operator = open()?;
-            url.map_or(Ok(()), |url| operator.link(&url))
-                .map_err(explained)?;
+            if let Some(url) = url {
+                operator.link(&url).map_err(to_cli)?;
+            }
             list_links(session, &operator).await
         }
         OperatorCommand::Unlink { url } => {
             let url = address(&url)?;
             let mut operator = open()?;
-            if !operator.unlink(&url).map_err(explained)? {
+            if !operator.unlink(&url).map_err(to_cli)? {
                 return Err(CliError::failed(
                     Code::NotFound,
                     msg!("market-server-no-such-link", name = url.as_str()),
@@ -112,11 +124,11 @@ pub async fn run(session: &Session, command: OperatorCommand) -> Done {
             list_links(session, &operator).await
         }
         OperatorCommand::Restored => {
-            let boxes = open()?.restored().map_err(explained)?;
+            let boxes = open()?.restored().map_err(to_cli)?;
             json_or_say(&RestoredJson { boxes }, "market-server-restored")
         }
         OperatorCommand::Moved => {
-            open()?.moved().map_err(explained)?;
+            open()?.moved().map_err(to_cli)?;
             json_or_say(&MovedJson { moved: true }, "market-server-moved")
         }
     }
@@ -133,16 +145,8 @@ struct MovedJson {
 }
 
 fn config(session: &Session, args: Serve) -> Done<Config> {
-    let is_round = |round: &Duration| (Duration::from_secs(1)..=ROUND_MAX).contains(round);
-    let round = typed_duration("--round", Some(&args.round))?.filter(is_round);
-    let country = |text: &String| {
-        let country = Area::parse(text).filter(|area| *area == area.country());
-        country.ok_or_else(|| CliError::usage(msg!("market-server-bad-country", name = text)))
-    };
-    let category = |text: &String| {
-        Category::parse(text)
-            .ok_or_else(|| CliError::usage(msg!("market-server-bad-category", name = text)))
-    };
+    let is_valid = |round: &Duration| (Duration::from_secs(1)..=ROUND_MAX).contains(round);
+    let round = typed_duration("--round", Some(&args.round))?.filter(is_valid);
     if args.tls_key.is_some() {
         // The certificate's key must not reach a core dump.
         process::keep_out_others().map_err(CliError::internal)?;
@@ -161,12 +165,35 @@ fn config(session: &Session, args: Serve) -> Done<Config> {
         size_max_bytes: u64::from(args.size) << 20,
         scale: args.scale,
         carried: Carried {
-            countries: args.country.iter().map(country).try_collect()?,
-            categories: args.category.iter().map(category).try_collect()?,
+            countries: args
+                .country
+                .iter()
+                .map(|text| parse_country(text))
+                .try_collect()?,
+            categories: args
+                .category
+                .iter()
+                .map(|text| parse_category(text))
+                .try_collect()?,
         },
         gossip: args.gossip,
         metrics: args.metrics,
     })
+}
+
+fn parse_country(text: &str) -> Done<Area> {
+    match Area::parse(text) {
+        Some(area) if area == area.country() => Ok(area),
+        _ => Err(CliError::usage(msg!(
+            "market-server-bad-country",
+            name = text
+        ))),
+    }
+}
+
+fn parse_category(text: &str) -> Done<Category> {
+    Category::parse(text)
+        .ok_or_else(|| CliError::usage(msg!("market-server-bad-category", name = text)))
 }
 
 #[derive(Serialize)]
@@ -178,10 +205,12 @@ struct ReadyJson<'a> {
     metrics: Option<SocketAddr>,
 }
 
+/// Runs the market until a signal stops it or one of its tasks fails.
 async fn serve(session: &Session, config: Config) -> Done {
     logging::start();
     // From here on a panic goes to the log, with its location.
     drop(std::panic::take_hook());
+
     let url = config.url.to_string();
     let certificate = config.certificate.clone();
     let reload = async move || {
@@ -189,9 +218,10 @@ async fn serve(session: &Session, config: Config) -> Done {
             certificate.reload("market").await;
         }
     };
-    let told = Signals::listen()
+    let stop_signal = Signals::listen()
         .and_then(|signals| signals.farewell_of_server(reload))
         .map_err(CliError::internal)?;
+
     let mut market = Market::start(config, Arc::new(Internet))
         .await
         .map_err(|error| explain(session, error))?;
@@ -210,10 +240,12 @@ async fn serve(session: &Session, config: Config) -> Done {
         msg!("market-server-ready", address = &listen, name = &url),
     );
     service::report_ready();
+
     let farewell = tokio::select! {
-        farewell = told => Some(farewell),
+        farewell = stop_signal => Some(farewell),
         () = market.failed() => None,
     };
+
     service::report_stopping();
     market.stop().await;
     match farewell {
@@ -235,68 +267,82 @@ struct LiftedJson<'a> {
     lifted: &'a str,
 }
 
-fn ban(session: &Session, operator: &mut Operator, typed: &str, undo: bool) -> Done {
-    let explained = |error| explain(session, error);
+/// Parses what is to be banned: a market's URL, a domain, or the id of a wish or its prefix.
+fn parse_ban(session: &Session, operator: &Operator, typed: &str) -> Done<Ban> {
     let typed = typed.to_ascii_lowercase();
-    let ban = if typed.contains("://") {
-        Ban::Origin(address(&typed)?)
-    } else if is_domain(&typed) {
-        Ban::Domain(typed)
-    } else if let Some(id) = IntentId::whole(&typed).or_else(|| listed_id(&typed)) {
-        Ban::Wish(id)
-    } else if typed.starts_with(IntentId::PREFIX) {
-        match operator.wishes_beginning(&typed).map_err(explained)?[..] {
-            [id] => Ban::Wish(id),
-            _ => {
-                return Err(CliError::failed(
-                    Code::NotFound,
-                    msg!("market-server-no-such-wish", name = typed),
-                ));
-            }
-        }
-    } else {
+    if typed.contains("://") {
+        return Ok(Ban::Origin(address(&typed)?));
+    }
+    if is_domain(&typed) {
+        return Ok(Ban::Domain(typed));
+    }
+    if let Some(id) = IntentId::whole(&typed).or_else(|| listed_id(&typed)) {
+        return Ok(Ban::Wish(id));
+    }
+    if !typed.starts_with(IntentId::PREFIX) {
         return Err(CliError::usage(msg!("market-server-bad-ban", name = typed)));
-    };
-    let name = ban.to_string();
+    }
 
-    if !undo {
-        let removed = operator.ban(&ban).map_err(explained)?;
-        let answer = BanJson {
-            banned: &name,
-            removed: Some(removed),
-        };
-        json_or_say(
-            &answer,
-            msg!("market-server-banned", count = removed, name = &name),
-        )
-    } else if operator.lift(&ban).map_err(explained)? {
-        json_or_say(
-            &LiftedJson { lifted: &name },
-            msg!("market-server-lifted", name = &name),
-        )
-    } else {
-        Err(CliError::failed(
+    let matches = operator
+        .wishes_beginning(&typed)
+        .map_err(|error| explain(session, error))?;
+    match matches[..] {
+        [id] => Ok(Ban::Wish(id)),
+        _ => Err(CliError::failed(
+            Code::NotFound,
+            msg!("market-server-no-such-wish", name = typed),
+        )),
+    }
+}
+
+fn add_ban(session: &Session, operator: &mut Operator, ban: &Ban) -> Done {
+    let name = ban.to_string();
+    let removed = operator.ban(ban).map_err(|error| explain(session, error))?;
+
+    let answer = BanJson {
+        banned: &name,
+        removed: Some(removed),
+    };
+    json_or_say(
+        &answer,
+        msg!("market-server-banned", count = removed, name = &name),
+    )
+}
+
+fn lift_ban(session: &Session, operator: &mut Operator, ban: &Ban) -> Done {
+    let name = ban.to_string();
+    let was_banned = operator
+        .lift(ban)
+        .map_err(|error| explain(session, error))?;
+    if !was_banned {
+        return Err(CliError::failed(
             Code::NotFound,
             msg!("market-server-no-such-ban", name),
-        ))
+        ));
     }
+
+    json_or_say(
+        &LiftedJson { lifted: &name },
+        msg!("market-server-lifted", name = &name),
+    )
 }
 
 /// Reads an id as a board lists it.
 fn listed_id(hex: &str) -> Option<IntentId> {
-    data_encoding::HEXLOWER
-        .decode(hex.as_bytes())
-        .ok()?
-        .try_into()
-        .ok()
-        .map(IntentId::from_bytes)
+    let bytes = data_encoding::HEXLOWER.decode(hex.as_bytes()).ok()?;
+    Some(IntentId::from_bytes(bytes.try_into().ok()?))
 }
 
 fn list_bans(bans: &[String]) -> Done {
-    end_if_json(&Items::from_iter(bans.iter().map(|banned| BanJson {
-        banned,
-        removed: None,
-    })))?;
+    let items: Items<_> = bans
+        .iter()
+        .map(|banned| BanJson {
+            banned,
+            removed: None,
+        })
+        .collect();
+    end_if_json(&items)?;
+
     if bans.is_empty() {
         say("market-server-no-bans")
     } else {
@@ -312,12 +358,12 @@ struct LinkJson<'a> {
 
 /// Prints the links, once the running market has tried each.
 async fn list_links(session: &Session, operator: &Operator) -> Done {
-    let until = Instant::now() + LINK_WAIT;
+    let deadline = Instant::now() + LINK_WAIT;
     let is_gossiping = Operator::is_gossiping(&session.home);
     let links = loop {
         let links = operator.links().map_err(|error| explain(session, error))?;
-        if !is_gossiping || links.iter().all(|link| link.state.is_some()) || Instant::now() >= until
-        {
+        let are_all_tried = links.iter().all(|link| link.state.is_some());
+        if !is_gossiping || are_all_tried || Instant::now() >= deadline {
             break links;
         }
         sleep(Duration::from_millis(50)).await;
@@ -345,7 +391,7 @@ async fn list_links(session: &Session, operator: &Operator) -> Done {
     Ok(())
 }
 
-/// The one spelling of a typed address, so that a question names what will be contacted.
+/// Parses a market's URL into its canonical form, so that a prompt names what will be contacted.
 pub fn address(typed: &str) -> Done<MarketUrl> {
     MarketUrl::parse(typed).ok_or_else(|| NodeRefusal::BadMarket {}.into())
 }

@@ -13,7 +13,6 @@ use crate::{
     market_server::{self, OperatorCommand, address},
     terminal::{
         CliError, Consent, Done, PagingArgs, Row, Session,
-        forms::short_form,
         notes::Notes,
         row::print_table,
         screen::{is_json, note_more, remark, say, translate},
@@ -85,6 +84,7 @@ pub async fn market(session: &Session, args: MarketArgs) -> Done {
     }
 }
 
+/// Starts to use the markets that a peer uses, after a confirmation.
 async fn follow(session: &Session, peer: &str, consent: Consent) -> Done {
     let mut markets = session.call(ShowPeer::new(peer)).await?.other_markets;
     if markets.is_empty() {
@@ -110,39 +110,39 @@ async fn follow(session: &Session, peer: &str, consent: Consent) -> Done {
     say(msg!("markets-followed", market = markets.join(", "), peer))
 }
 
-fn lost_row(one: &LostBoxJson) -> Row {
+fn lost_row(lost_box: &LostBoxJson) -> Row {
     row! {
-        "column-peer" => one.peer,
-        "markets-column-market" => one.market,
-        "column-since" => one.found,
+        "column-peer" => lost_box.peer,
+        "markets-column-market" => lost_box.market,
+        "column-since" => lost_box.found,
     }
 }
 
+/// Removes a market, and says which peers, grants and counter codes that affects.
 async fn remove(session: &Session, market: &str) -> Done {
     let remove = || session.order(RemoveMarket::new(market), msg!("markets-removed", market));
     if is_json() {
         return remove().await;
     }
-    // Afterwards nothing tells what the market was used for.
-    let ours = session.call(ListMarkets::new()).await?.items;
+
+    // What depends on the market can only be found out before it is removed.
+    let own_markets = session.call(ListMarkets::new()).await?.items;
     let peers = session.call(ListPeers::new()).await?.items;
+    let given_grants = ListGrants::new().direction(GrantDirection::Given);
     let given = session
-        .pages(
-            ListGrants::new().direction(GrantDirection::Given),
-            &PagingArgs::default(),
-        )
+        .pages(given_grants, &PagingArgs::default())
         .all()
         .await?;
     let codes = session.call(ListCodes::new()).await?.items;
     remove().await?;
 
-    let after = session.call(ListPeers::new()).await?.items;
-    let still_read = markets::still_read(&after, market);
-    let cut_off = markets::cut_off(&peers, &after, market);
+    let peers_after = session.call(ListPeers::new()).await?.items;
+    let still_read = markets::still_read(&peers_after, market);
+    let cut_off = markets::cut_off(&peers, &peers_after, market);
     let holders = markets::holders(&cut_off, &peers, &given);
     for (id, names) in [
         ("markets-still-read", still_read),
-        ("markets-unheard", markets::unheard(&after, market)),
+        ("markets-unheard", markets::unheard(&peers_after, market)),
         ("markets-cut-off", cut_off),
         ("markets-cut-off-lent", holders),
     ] {
@@ -150,26 +150,16 @@ async fn remove(session: &Session, market: &str) -> Done {
             say(msg!(id, peers = some_of(&names)))?;
         }
     }
-    let dead = Vec::from_iter(
-        markets::codes_only_at(&codes, market)
-            .iter()
-            .map(|code| short_form(&code.id)),
-    );
-    if !dead.is_empty() {
-        say(msg!(
-            "code-dead-listed",
-            codes = dead.join(", "),
-            count = dead.len()
-        ))?;
-    }
-    if markets::sells_at(&ours, market) {
+
+    crate::codes::warn_of_dead_codes(markets::codes_only_at(&codes, market))?;
+    if markets::sells_at(&own_markets, market) {
         say("markets-removed-selling")
     } else {
         Ok(())
     }
 }
 
-/// Joins the first ten names, since a shop may have thousands.
+/// Joins the first ten names, since a company may have thousands of customers.
 fn some_of(names: &[String]) -> String {
     const NAMED_MAX: usize = 10;
     if names.len() > NAMED_MAX {
@@ -179,37 +169,36 @@ fn some_of(names: &[String]) -> String {
     }
 }
 
-async fn add(
-    session: &Session,
-    Add {
+/// The error for `--sell` without `--area` or the reverse. It suggests a command with both.
+fn incomplete_selling_error(market: &str, sell: &[String], area: &[String]) -> CliError {
+    if area.is_empty() {
+        CliError::usage(msg!(
+            "markets-needs-area",
+            market,
+            sell = sell.join(","),
+            area = "FR"
+        ))
+    } else {
+        CliError::usage(msg!(
+            "markets-needs-sell",
+            market,
+            sell = "energy",
+            area = area.join(",")
+        ))
+    }
+}
+
+async fn add(session: &Session, args: Add) -> Done {
+    let Add {
         url,
         sell,
         area,
         proxy,
         consent,
-    }: Add,
-) -> Done {
+    } = args;
     let market = address(&url)?.to_string();
     if sell.is_empty() != area.is_empty() {
-        let or = |given: &[String], example: &str| {
-            if given.is_empty() {
-                example.to_owned()
-            } else {
-                given.join(",")
-            }
-        };
-        let id = if area.is_empty() {
-            "markets-needs-area"
-        } else {
-            "markets-needs-sell"
-        };
-
-        return Err(CliError::usage(msg!(
-            id,
-            market,
-            sell = or(&sell, "energy"),
-            area = or(&area, "FR")
-        )));
+        return Err(incomplete_selling_error(&market, &sell, &area));
     }
 
     let consent = consent.required_by_node(session).await?;
@@ -221,29 +210,26 @@ async fn add(
     consent
         .confirm(msg!("markets-add-ask", market = &market))
         .await?;
+
     let done = if sell.is_empty() {
         "markets-added"
     } else {
         "markets-added-selling"
     };
-
-    session
-        .order(
-            AddMarket {
-                market: market.clone(),
-                sells: sell,
-                areas: area,
-                proxy,
-            },
-            msg!(done, market),
-        )
-        .await
+    let request = AddMarket {
+        market: market.clone(),
+        sells: sell,
+        areas: area,
+        proxy,
+    };
+    session.order(request, msg!(done, market)).await
 }
 
 async fn markets(session: &Session, page: PagingArgs) -> Done {
     let mut pages = session.list(ListMarkets::new(), &page);
     let markets = pages.answer().await?;
-    // A part of the list can't tell which markets are not ours.
+
+    // Only the whole list shows which of the peers' markets are not ours.
     let is_whole = page.after.is_none() && pages.rest().is_none();
     let peers = if is_whole {
         session.call(ListPeers::new()).await?.items
@@ -277,12 +263,17 @@ async fn markets(session: &Session, page: PagingArgs) -> Done {
     Ok(())
 }
 
-fn row(one: &MarketJson) -> Row {
+fn row(market: &MarketJson) -> Row {
+    let state = if market.online {
+        "markets-answers"
+    } else {
+        "markets-silent"
+    };
     row! {
-        "markets-column-market" => one.market,
-        "markets-column-state" => translate(if one.online { "markets-answers" } else { "markets-silent" }),
-        "markets-column-sells" => one.sells,
-        "markets-column-areas" => one.areas,
-        "markets-column-proxy" => one.proxy,
+        "markets-column-market" => market.market,
+        "markets-column-state" => translate(state),
+        "markets-column-sells" => market.sells,
+        "markets-column-areas" => market.areas,
+        "markets-column-proxy" => market.proxy,
     }
 }

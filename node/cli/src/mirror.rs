@@ -22,7 +22,9 @@ use crate::{
 
 commands! {
     Mirror(ActionArgs<Action>) => mirror,
-        Notes::json::<MirrorJson>().or::<MirrorRemovedJson>("remove").example("allod mirror set --url-file db.url");
+        Notes::json::<MirrorJson>()
+            .or::<MirrorRemovedJson>("remove")
+            .example("allod mirror set --url-file db.url");
 }
 
 /// More than the longest URL that the node takes, so that it refuses a file that was cut here.
@@ -49,29 +51,33 @@ async fn mirror(session: &Session, args: ActionArgs<Action>) -> Done {
             .copies_are_gone(yes)
             .to_call(),
         Some(Action::Remove { yes }) => {
-            let removed = session
-                .answer(RemoveMirror {
-                    copies_are_gone: yes,
-                })
-                .await?;
-            say("mirror-removed")?;
-            if !removed.waiting.is_empty() {
-                let count = removed.waiting.len();
-                let shards = listed(&removed.waiting);
-                say_with_try(msg!("mirror-waiting", count, shards))?;
-                if !removed.left_copies {
-                    return Ok(());
-                }
-            }
-
-            return say(if removed.left_copies {
-                "mirror-left"
-            } else {
-                "mirror-emptied"
-            });
+            let request = RemoveMirror {
+                copies_are_gone: yes,
+            };
+            return print_removed(&session.answer(request).await?);
         }
     };
-    let mirror = session.answer(request).await?;
+    print_mirror(session.answer(request).await?)
+}
+
+/// Says that the mirror is removed, and whether its database still holds copies.
+fn print_removed(removed: &MirrorRemovedJson) -> Done {
+    say("mirror-removed")?;
+    if !removed.waiting.is_empty() {
+        let count = removed.waiting.len();
+        let shards = listed(&removed.waiting);
+        say_with_try(msg!("mirror-waiting", count, shards))?;
+    }
+
+    if removed.left_copies {
+        say("mirror-left")?;
+    } else if removed.waiting.is_empty() {
+        say("mirror-emptied")?;
+    }
+    Ok(())
+}
+
+fn print_mirror(mirror: MirrorJson) -> Done {
     if mirror.left_copies == Some(true) {
         say("mirror-left")?;
     }

@@ -19,7 +19,7 @@ use allod_home::{
     InitOptions, config,
     doctor::{examine_defences, examine_offline},
 };
-use allod_messages::{Facts, Message, doctor::report};
+use allod_messages::{Facts, doctor::report};
 use allod_platform::process;
 use allod_protocol::{
     model::refusal::Code,
@@ -34,7 +34,7 @@ use serde_json::Value;
 use crate::{
     peers::shown,
     terminal::{
-        CliError, Done, Explained, Session, answers,
+        CliError, Done, Explained, Row, Session, answers,
         arguments::{self, ActionArgs, NewPassphraseArgs, NoArgs, ServiceAction},
         asking::{self, Source, passphrase_question},
         forms::{safe_text, say_with_try},
@@ -51,7 +51,8 @@ use crate::{
 commands! {
     Init(InitArgs) => init, Notes::keys(r#"{"node","name","phrase":[24 words],"home"}"#);
     Open(arguments::Open) => open::open, Notes::json::<OpenedJson>();
-    Start(start::StartArgs) => start::start, Notes::keys(r#"{"ready":true,"listen":[…],"socket","started","vault"}"#);
+    Start(start::StartArgs) => start::start,
+        Notes::keys(r#"{"ready":true,"listen":[…],"socket","started","vault"}"#);
     Run(RunArgs) => started_apart,
         Notes::keys(r#"{"ready":true,"listen":[…],"announce"?:[…],"socket","gateway"?,"role"}"#);
     Status(NoArgs) => status, Notes::json::<StatusJson>().reminding();
@@ -61,7 +62,10 @@ commands! {
     Service(ActionArgs<ServiceAction>) => service::service,
         Notes::keys(r#"{"installed","running","file"}"#).example("allod service status");
     Demo(DemoArgs) => started_apart,
-        Notes::keys(r#"{"steps","pages"?:{"ana","shop"},"homes"?,"next"}; customer: {"home","name","words":[6]}"#);
+        Notes::keys(concat!(
+            r#"{"steps","pages"?:{"ana","shop"},"homes"?,"next"}; "#,
+            r#"customer: {"home","name","words":[6]}"#
+        ));
     Doctor(DoctorArgs) => doctor, Notes::json::<DoctorJson>();
 }
 
@@ -89,10 +93,12 @@ pub enum Kind {
     Company,
 }
 
+/// Creates a home, and prints its recovery phrase.
 async fn init(session: &Session, args: InitArgs) -> Done {
     let home = session.home.display().to_string();
     // This is checked before the passphrase prompt.
     allod_home::init::confirm_free(&session.home)?;
+
     let kind = if args.kind == Kind::Company {
         NodeKind::Vendor
     } else {
@@ -110,17 +116,16 @@ async fn init(session: &Session, args: InitArgs) -> Done {
         kind,
         passphrase,
     };
-    allod_home::init(options, |made| {
-        // If the phrase can't be printed, no home is made.
-        let unseen = |_| CliError::failed(Code::Failed, msg!("cli-phrase-unseen", home = &home));
-        let about_words = if args.passphrase.no_passphrase {
+    allod_home::init(options, |created| {
+        let phrase_intro = if args.passphrase.no_passphrase {
             "init-phrase-alone"
         } else {
             "init-phrase"
         };
-        show_new(made, args.kind, &home, about_words)
+        // If the phrase can't be printed, no home is made.
+        show_new(created, args.kind, &home, phrase_intro)
             .and_then(|()| still_read())
-            .map_err(unseen)
+            .map_err(|_| CliError::failed(Code::Failed, msg!("cli-phrase-unseen", home = &home)))
     })
 }
 
@@ -146,37 +151,33 @@ struct NewHomeJson<'a> {
     home: &'a str,
 }
 
-fn show_new(made: &allod_home::Initialised, kind: Kind, home: &str, about_words: &str) -> Done {
-    let words = made.phrase.split_whitespace().collect_vec();
+fn show_new(created: &allod_home::Initialised, kind: Kind, home: &str, phrase_intro: &str) -> Done {
+    let words = created.phrase.split_whitespace().collect_vec();
     if is_json() {
         return print_json(&NewHomeJson {
-            node: &made.node,
-            name: &made.name,
+            node: &created.node,
+            name: &created.name,
             phrase: words,
             home,
         });
     }
 
-    say(msg!("init-done", name = &made.name, home))?;
-    say_apart(about_words)?;
-    for (row, four) in words.chunks(4).enumerate() {
-        let mut numbered = four
+    say(msg!("init-done", name = &created.name, home))?;
+    say_apart(phrase_intro)?;
+    for (row, row_words) in words.chunks(4).enumerate() {
+        let mut numbered = row_words
             .iter()
             .enumerate()
-            .map(|(place, word)| format!("{:>2} {word:<10}", row * 4 + place + 1));
+            .map(|(column, word)| format!("{:>2} {word:<10}", row * 4 + column + 1));
         print(numbered.join(" ").trim_end())?;
     }
 
     say_apart("init-backup")?;
     if kind == Kind::Company {
         say_apart("restore-key-init")?;
+        return say_apart("init-next-vendor");
     }
-
-    say_apart(if kind == Kind::Company {
-        "init-next-vendor"
-    } else {
-        "init-next"
-    })
+    say_apart("init-next")
 }
 
 #[derive(Args)]
@@ -224,13 +225,25 @@ pub enum DemoAction {
 
 async fn status(session: &Session, _: NoArgs) -> Done {
     let status = session.answer(ShowStatus::new()).await?;
+    print_status_summary(&status)?;
+    print_properties(&status_properties(&status))?;
+
+    if status.peers.as_ref().is_some_and(|peers| peers.paired > 0) {
+        print_first_peers(session).await?;
+    }
+    Ok(())
+}
+
+/// Prints that the node is up, and anything about it that needs attention.
+fn print_status_summary(status: &StatusJson) -> Done {
     let up = time_text::show_duration(Duration::from_secs(status.uptime_s), lang());
     say(msg!(
         "status-up",
-        name = status.name,
-        version = status.version,
+        name = &status.name,
+        version = &status.version,
         up
     ))?;
+
     let is_of_shard = status.store.engine == PostgresStore::ENGINE;
     let shard = facts!(shard = status.shard, role = status.role.as_str());
 
@@ -254,60 +267,68 @@ async fn status(session: &Session, _: NoArgs) -> Done {
         say(msg!("status-problem", problem))?;
     }
 
-    crate::reach::say_known(status.outside.as_ref(), status.reach != NodeReach::None)?;
-    // A locked node cannot count, and those lines stay empty.
-    let counted = |id: &str, numbers: &[(&'static str, Option<u64>)]| {
-        let facts = numbers
-            .iter()
-            .try_fold(Facts::none(), |facts, (name, number)| {
-                Some(facts.with(*name, (*number)?))
-            });
-        facts.map(|facts| Message::new(id, facts))
+    crate::reach::say_known(status.outside.as_ref(), status.reach != NodeReach::None)
+}
+
+/// The node's addresses, counts and sizes. A locked node cannot count, and those stay empty.
+fn status_properties(status: &StatusJson) -> Row {
+    let records = match (status.records, status.fields) {
+        (Some(records), Some(fields)) => Some(msg!("status-records-value", records, fields)),
+        _ => None,
     };
+    let grants = status.grants.as_ref().map(|grants| {
+        msg!(
+            "status-grants-value",
+            given = grants.given,
+            held = grants.held
+        )
+    });
+    let peers = status.peers.as_ref().map(|peers| {
+        msg!(
+            "status-peers-value",
+            paired = peers.paired,
+            online = peers.online
+        )
+    });
+    let due = status.due.map(|due| msg!("status-due-value", due));
+
     let size = |bytes: u64| msg!("status-store-value", kib = bytes.div_ceil(1024));
-    let (given, held) = status
-        .grants
-        .map(|grants| (grants.given, grants.held))
-        .unzip();
-    let (paired, online) = status
-        .peers
-        .map(|peers| (peers.paired, peers.online))
-        .unzip();
-    let serves = status.role != NodeRole::Standby && status.database_awaited_since.is_none();
-    let store_label = if is_of_shard {
+    let is_serving = status.role != NodeRole::Standby && status.database_awaited_since.is_none();
+    let store_label = if status.store.engine == PostgresStore::ENGINE {
         "status-store-shards"
     } else {
         "status-store"
     };
 
-    print_properties(&row! {
+    row! {
         "column-addresses" => status.listen,
         "status-announced" => status.announce,
-        "status-reach" => serves.then(|| term("status-reach", &status.reach)),
+        "status-reach" => is_serving.then(|| term("status-reach", &status.reach)),
         "gateway-label" => status.gateway,
-        "status-records" => counted("status-records-value", &[("records", status.records), ("fields", status.fields)]),
-        "status-grants" => counted("status-grants-value", &[("given", given), ("held", held)]),
-        "status-peers" => counted("status-peers-value", &[("paired", paired), ("online", online)]),
-        "status-due" => counted("status-due-value", &[("due", status.due)]),
-        store_label => serves.then(|| size(status.store.bytes)),
+        "status-records" => records,
+        "status-grants" => grants,
+        "status-peers" => peers,
+        "status-due" => due,
+        store_label => is_serving.then(|| size(status.store.bytes)),
         "status-memory" => size(status.rss_bytes),
         "status-index" => status.index_bytes.map(size),
-    })?;
-
-    if paired.is_some_and(|paired| paired > 0) {
-        let peers = match session.try_json(ListPeers::new()).await {
-            Err(error) if error.wants_passphrase() => return say("agent-status"),
-            other => other.explained(session)?,
-        };
-        let peers = answers::items(&peers)?;
-        print("")?;
-        print_table(peers.iter().take(PEERS_SHOWN), crate::peers::row)?;
-        peers
-            .iter()
-            .filter(|peer| peer.state != PeerState::Closed)
-            .try_for_each(shown::say_unrecognised)?;
     }
-    Ok(())
+}
+
+/// Prints a table of the first peers, and a warning for each that may have lost the relationship.
+async fn print_first_peers(session: &Session) -> Done {
+    let answer = match session.try_json(ListPeers::new()).await {
+        Err(error) if error.wants_passphrase() => return say("agent-status"),
+        other => other.explained(session)?,
+    };
+    let peers = answers::items(&answer)?;
+
+    print("")?;
+    print_table(peers.iter().take(PEERS_SHOWN), crate::peers::row)?;
+    peers
+        .iter()
+        .filter(|peer| peer.state != PeerState::Closed)
+        .try_for_each(shown::say_unrecognised)
 }
 
 async fn stop(session: &Session, _: NoArgs) -> Done {
@@ -329,12 +350,8 @@ pub struct UnlockArgs {
 async fn unlock(session: &Session, args: UnlockArgs) -> Done {
     if args.from_phrase {
         let phrase = asking::phrase(None).await?;
-        return session
-            .order(
-                Unlock::new().phrase(Secret::new(phrase.trim())),
-                "unlock-done",
-            )
-            .await;
+        let request = Unlock::new().phrase(Secret::new(phrase.trim()));
+        return session.order(request, "unlock-done").await;
     }
 
     let answer = unlock_with_passphrase(session, args.passphrase_file.as_deref()).await?;
@@ -357,13 +374,9 @@ async fn unlock_with_passphrase(session: &Session, file: Option<&Path>) -> Done<
     let client = session
         .client
         .having_read_a_file(matches!(source, Source::File(_)));
+    let request = Unlock::new().passphrase(Secret::new(&passphrase));
     client
-        .call(
-            Unlock::new()
-                .passphrase(Secret::new(&passphrase))
-                .to_call()
-                .untyped(),
-        )
+        .call(request.to_call().untyped())
         .await
         .explained(session)
 }
@@ -374,6 +387,7 @@ pub struct DoctorArgs {
     strict: bool,
 }
 
+/// Runs the node's checks. If no node runs, it runs those that need none.
 async fn doctor(session: &Session, args: DoctorArgs) -> Done {
     let answer = match session.try_json(RunDoctor::new()).await {
         Err(ClientError::NotRunning) if session.has_home() => {
@@ -384,6 +398,7 @@ async fn doctor(session: &Session, args: DoctorArgs) -> Done {
         }
         other => other.explained(session)?,
     };
+
     let checks = &answers::read::<DoctorJson>(&answer)?.checks;
     if is_json() {
         print_json(&answer)?;
@@ -394,18 +409,25 @@ async fn doctor(session: &Session, args: DoctorArgs) -> Done {
     let failed = checks.iter().filter(|check| !check.ok).collect_vec();
     // A failed check fails the command only with `--strict`, if data is damaged, or if the database
     // can lose a commit.
-    let loses = |check: &&CheckJson| {
-        ["doctor-replicas-behind", "doctor-replicas-no-fsync"].contains(&&*check.id)
-    };
-    let code = match failed.iter().any(|check| is_damage(check)) {
-        true => Code::Damaged,
-        false if args.strict && !failed.is_empty() || failed.iter().any(loses) => Code::Failed,
-        false => return Ok(()),
+    let is_strict_failure = args.strict && !failed.is_empty();
+    let code = if failed.iter().any(|check| is_damage(check)) {
+        Code::Damaged
+    } else if is_strict_failure || failed.iter().any(|check| risks_losing_commits(check)) {
+        Code::Failed
+    } else {
+        return Ok(());
     };
     Err(CliError::failed(
         code,
         msg!("cli-doctor-found", count = failed.len()),
     ))
+}
+
+fn risks_losing_commits(check: &CheckJson) -> bool {
+    matches!(
+        check.id.as_str(),
+        "doctor-replicas-behind" | "doctor-replicas-no-fsync"
+    )
 }
 
 /// Whether a check found data that is not as it was written.
@@ -428,23 +450,22 @@ fn is_damage(check: &CheckJson) -> bool {
 
 /// Prints a check's name, whether it passed, what was found, and what to do.
 fn say_check(check: &CheckJson) -> Done {
-    let (detail, attempt) = if has_message(&check.id) {
+    let (detail, hint) = if has_message(&check.id) {
         two_lines(msg!(check.id, ..Facts::of_map(&check.facts)))
     } else {
         (safe_text(&check.detail), safe_text(&check.r#try))
     };
-    let passed = if check.is_gap() || check.needs_action() {
+    let id = if !check.ok {
+        "check-not-ok"
+    } else if check.is_gap() || check.needs_action() {
         "check-absent"
     } else {
         "check-ok"
     };
-    say(msg!(
-        if check.ok { passed } else { "check-not-ok" },
-        name = term("check", &check.name),
-        detail
-    ))?;
-    if check.needs_action() && !attempt.is_empty() {
-        print(&format!("    {}{attempt}", translate("label-try")))?;
+
+    say(msg!(id, name = term("check", &check.name), detail))?;
+    if check.needs_action() && !hint.is_empty() {
+        print(&format!("    {}{hint}", translate("label-try")))?;
     }
     Ok(())
 }

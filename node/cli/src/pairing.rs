@@ -9,9 +9,9 @@ use std::{
 
 use allod_api::{
     AcceptInvitation, CancelInvitations, ConfirmPairing, ConfirmRequest, InvitationJson, Invite,
-    InvitedJson, LetOthersReach, ListInvitations, ListPeers, MovedJson, NodeReach,
+    InvitedJson, LetOthersReach, ListInvitations, ListPeers, MovedJson, NodeReach, OrText,
     PAIRING_DEADLINE, PairingJson, PairingState, PlannedAskJson, ReportMove, Request, ShowPairing,
-    ShowPeer, ShowStatus, Text, Time, invitation_markets,
+    ShowPeer, ShowStatus, Text, Time, Word, invitation_markets,
 };
 use allod_crypto::limits::INVITATION_SEARCHED_MAX_BYTES;
 use allod_formats::qr;
@@ -46,11 +46,20 @@ use crate::{
 
 commands! {
     Pair(PairArgs) => pair,
-        Notes::keys(r#"{"invitation","expires"} if it invites, then {"peer","words":[6],"emoji":[7],"confirmed"}"#);
+        Notes::keys(concat!(
+            r#"{"invitation","expires"} if it invites, "#,
+            r#"then {"peer","words":[6],"emoji":[7],"confirmed"}"#
+        ));
     Invite(InviteArgs) => invite,
-        Notes::keys(r#"{"invitation","link"?,"expires"}, {"peer","words":[6],"emoji":[7],"confirmed"}"#);
+        Notes::keys(concat!(
+            r#"{"invitation","link"?,"expires"}, "#,
+            r#"{"peer","words":[6],"emoji":[7],"confirmed"}"#
+        ));
     Accept(AcceptArgs) => accept,
-        Notes::keys(r#"{"peer","words":[6],"emoji":[7],"confirmed"}; --moved: {"peer","addresses"}"#);
+        Notes::keys(concat!(
+            r#"{"peer","words":[6],"emoji":[7],"confirmed"}; "#,
+            r#"--moved: {"peer","addresses"}"#
+        ));
     Invitations(ListingArgs<InvitationsAction>) => invitations, Notes::items::<InvitationJson>();
 }
 
@@ -64,34 +73,27 @@ pub struct PairArgs {
 }
 
 /// Accepts the invitation that is given, or else shows one.
-async fn pair(
-    session: &Session,
-    PairArgs {
+async fn pair(session: &Session, args: PairArgs) -> Done {
+    let PairArgs {
         text,
         image,
         consent,
-    }: PairArgs,
-) -> Done {
+    } = args;
     if text.is_empty() && image.is_none() {
-        return invite(
-            session,
-            InviteArgs {
-                consent,
-                ..InviteArgs::default()
-            },
-        )
-        .await;
-    }
-    accept(
-        session,
-        AcceptArgs {
+        let args = InviteArgs {
+            consent,
+            ..InviteArgs::default()
+        };
+        invite(session, args).await
+    } else {
+        let args = AcceptArgs {
             text,
             image,
             consent,
             ..AcceptArgs::default()
-        },
-    )
-    .await
+        };
+        accept(session, args).await
+    }
 }
 
 #[derive(Args, Default)]
@@ -150,17 +152,18 @@ impl RequestArgs {
         Ok(Some(PlannedAskJson {
             selectors: self.needed.clone(),
             optional: self.welcome.clone(),
-            purpose: typed_purpose(purpose)?,
+            purpose: OrText::Value(typed_purpose(purpose)?),
             reason: self.reason.clone(),
             benefit: self.in_return.clone(),
             until: None,
             lasts_s: typed_duration("--for", self.lasts.as_deref())?.map(|lasts| lasts.as_secs()),
-            mode: self.mode.clone(),
+            mode: self.mode.as_deref().map(Word::parse),
             terms: self.own_terms.clone(),
         }))
     }
 }
 
+/// Shows an invitation, waits for somebody to accept it, and completes the pairing.
 async fn invite(session: &Session, args: InviteArgs) -> Done {
     let expires_s =
         typed_duration("--expires", args.expires.as_deref())?.map(|lifetime| lifetime.as_secs());
@@ -174,60 +177,54 @@ async fn invite(session: &Session, args: InviteArgs) -> Done {
     };
     let consent = args.consent.required_by_node(session).await?;
 
-    // The status tells from where an invitation can be used. Only a reader is told that.
+    // The status says from where an invitation can be used, which matters only to a human reader.
     let status = if consent.has_reader() {
         Some(session.call(ShowStatus::new()).await?)
     } else {
         None
     };
-    let mut for_here = status.as_ref().is_some_and(|status| !status.is_reached());
+    let mut is_local_only = status.as_ref().is_some_and(|status| !status.is_reached());
     let reach = status.and_then(|status| status.reach.known());
-    if for_here && consent.is_asked() {
+
+    if is_local_only && consent.is_asked() {
         if choose_role().await? == PairingRole::Accept {
-            return accept(
-                session,
-                AcceptArgs {
-                    is_device: args.is_device,
-                    ..AcceptArgs::default()
-                },
-            )
-            .await;
+            let args = AcceptArgs {
+                is_device: args.is_device,
+                ..AcceptArgs::default()
+            };
+            return accept(session, args).await;
         }
-        for_here = !session.call(LetOthersReach::new()).await?.reachable;
+        is_local_only = !session.call(LetOthersReach::new()).await?.reachable;
     }
 
-    let answer = session.call(request).await?;
-    give_up_on_interrupt(session, &answer.id);
-    let unseen = |_| CliError::failed(Code::Failed, "invite-unseen");
-    let shown = show_invitation(&args, &answer, for_here, reach);
-    or_give_up(session, shown.and_then(|()| still_read().map_err(unseen))).await?;
-    let view = await_stage(session, &answer.id, PairingState::Open, None).await?;
-    compare(session, &answer.id, view, consent).await
+    let invitation = session.call(request).await?;
+    give_up_on_interrupt(session, &invitation.id);
+    let printed = show_invitation(&args, &invitation, is_local_only, reach)
+        .and_then(|()| still_read().map_err(|_| CliError::failed(Code::Failed, "invite-unseen")));
+    or_give_up(session, printed).await?;
+
+    let pairing = await_stage(session, &invitation.id, PairingState::Open, None).await?;
+    compare(session, &invitation.id, pairing, consent).await
 }
 
 /// Links another device: shows a code, or takes the one that it shows.
 pub async fn link_device(session: &Session, text: Vec<String>, consent: Consent) -> Done {
     if text.is_empty() {
-        return invite(
-            session,
-            InviteArgs {
-                consent,
-                is_device: true,
-                ..InviteArgs::default()
-            },
-        )
-        .await;
-    }
-    accept(
-        session,
-        AcceptArgs {
+        let args = InviteArgs {
+            consent,
+            is_device: true,
+            ..InviteArgs::default()
+        };
+        invite(session, args).await
+    } else {
+        let args = AcceptArgs {
             text,
             consent,
             is_device: true,
             ..AcceptArgs::default()
-        },
-    )
-    .await
+        };
+        accept(session, args).await
+    }
 }
 
 /// How to pair when this computer can't be reached.
@@ -240,11 +237,10 @@ enum PairingRole {
 }
 
 async fn choose_role() -> Done<PairingRole> {
-    note(
-        &["invite-here", "invite-reach-none", "invite-ways"]
-            .map(translate)
-            .join("\n"),
-    );
+    for id in ["invite-here", "invite-reach-none", "invite-ways"] {
+        notice(id);
+    }
+
     loop {
         match asking::line(translate("ask-way")).await?.trim() {
             "1" => return Ok(PairingRole::Invite),
@@ -256,19 +252,18 @@ async fn choose_role() -> Done<PairingRole> {
 
 /// Makes Ctrl-C reject an unconfirmed pairing, so that the other side does not keep waiting.
 fn give_up_on_interrupt(session: &Session, id: &str) {
-    session.on_interrupt.replace(Some(
-        ConfirmPairing::new(id, ConfirmRequest { same: false })
-            .to_call()
-            .untyped(),
-    ));
+    let rejection = ConfirmPairing::new(id, ConfirmRequest { same: false });
+    session
+        .on_interrupt
+        .replace(Some(rejection.to_call().untyped()));
 }
 
-/// Rejects the pairing if `done` is an error.
-async fn or_give_up<T>(session: &Session, done: Done<T>) -> Done<T> {
-    if done.is_err() {
+/// Rejects the pairing if `outcome` is an error.
+async fn or_give_up<T>(session: &Session, outcome: Done<T>) -> Done<T> {
+    if outcome.is_err() {
         give_up(session).await;
     }
-    done
+    outcome
 }
 
 #[derive(Serialize)]
@@ -282,7 +277,7 @@ struct ShownInvitationJson<'a> {
 fn show_invitation(
     args: &InviteArgs,
     answer: &InvitedJson,
-    for_here: bool,
+    is_local_only: bool,
     reach: Option<NodeReach>,
 ) -> Done {
     let invitation = answer.invitation.as_str();
@@ -297,33 +292,31 @@ fn show_invitation(
         });
     }
 
-    let how = translate(msg!(
-        if args.is_device {
-            "devices-invite-how"
-        } else {
-            "invite-how"
-        },
-        expires = answer.expires
-    ));
-    let mut said = format!("{text}\n\n{how}\n");
-    let way = reach
-        .filter(|reach| *reach != NodeReach::Direct)
-        .map(|reach| format!("invite-reach-{}", reach.as_str()));
-
-    for id in for_here
-        .then_some("invite-here")
-        .into_iter()
-        .chain(way.as_deref())
+    let how = if args.is_device {
+        "devices-invite-how"
+    } else {
+        "invite-how"
+    };
+    let mut lines = vec![translate(msg!(how, expires = answer.expires))];
+    if is_local_only {
+        lines.push(translate("invite-here"));
+    }
+    if let Some(reach) = reach
+        && reach != NodeReach::Direct
     {
-        said.extend([&translate(id), "\n"]);
+        lines.push(translate(format!("invite-reach-{}", reach.as_str())));
     }
 
-    if (link.is_some() || args.is_device)
-        && read_invitation(invitation).is_ok_and(|ours| ours.named_boxes().is_empty())
+    // A phone can only connect through a mailbox at a market.
+    let is_for_phones = link.is_some() || args.is_device;
+    if is_for_phones
+        && read_invitation(invitation).is_ok_and(|parsed| parsed.named_boxes().is_empty())
     {
-        said.extend([&translate("code-no-phones"), "\n"]);
+        lines.push(translate("code-no-phones"));
     }
-    pictures.show(said, "invite-too-small")
+
+    let caption = format!("{text}\n\n{}\n", lines.join("\n"));
+    pictures.show(caption, "invite-too-small")
 }
 
 #[derive(Args, Default)]
@@ -342,6 +335,7 @@ pub struct AcceptArgs {
     is_device: bool,
 }
 
+/// Reads an invitation, calls its node, and completes the pairing.
 async fn accept(session: &Session, args: AcceptArgs) -> Done {
     let text = match &args.image {
         Some(picture) => read_picture(picture).await?,
@@ -365,15 +359,16 @@ async fn accept(session: &Session, args: AcceptArgs) -> Done {
         .name(args.name)
         .markets(markets)
         .device(args.is_device);
-    let view = session.call_within(request, PAIRING_DEADLINE).await?;
+    let pairing = session.call_within(request, PAIRING_DEADLINE).await?;
     remark("accept-calling");
-    let id = view.id.clone();
+
+    let id = pairing.id.clone();
     give_up_on_interrupt(session, &id);
-    let view = await_stage(session, &id, PairingState::Open, Some(view)).await?;
+    let pairing = await_stage(session, &id, PairingState::Open, Some(pairing)).await?;
     if !is_json() && !args.is_device {
         recall_missed(session).await;
     }
-    compare(session, &id, view, consent).await
+    compare(session, &id, pairing, consent).await
 }
 
 /// Names the markets of an invitation, if it has any, and asks before they are contacted.
@@ -404,14 +399,14 @@ async fn recall_missed(session: &Session) {
         return;
     };
 
-    let missed = peers
+    let unreachable = peers
         .items
         .iter()
         .filter(|peer| peer.is_missed())
         .map(|peer| &peer.peer)
         .join(", ");
-    if !missed.is_empty() {
-        remark(msg!("accept-missed", peers = fit_cell(&missed)));
+    if !unreachable.is_empty() {
+        remark(msg!("accept-missed", peers = fit_cell(&unreachable)));
     }
 }
 
@@ -419,30 +414,24 @@ async fn recall_missed(session: &Session) {
 /// reveals to the inviter.
 async fn find_moved(session: &Session, name: &str, text: &str, consent: Consent) -> Done {
     let addresses = read_invitation(text)?.addresses();
-    let known = session.call(ShowPeer::new(name)).await?;
-    let facts = facts!(peer = &known.peer, addresses = addresses.join(", "));
+    let peer = session.call(ShowPeer::new(name)).await?;
+    let facts = facts!(peer = &peer.peer, addresses = addresses.join(", "));
     if consent.is_asked() {
         notice(msg!("moved-how", ..facts));
     }
 
     consent.confirm(msg!("moved-ask", ..facts)).await?;
     let markets = agree_to_markets(text, consent).await?;
-    let answer = session
-        .json_within(
-            ReportMove::new(name, text).markets(markets),
-            PAIRING_DEADLINE,
-        )
-        .await?;
+    let request = ReportMove::new(name, text).markets(markets);
+    let answer = session.json_within(request, PAIRING_DEADLINE).await?;
     let moved: MovedJson = json_or(&answer)?;
     say(msg!("moved-done", ..facts))?;
 
-    match moved
-        .told
-        .first()
-        .map(|told| told.state == Delivery::Delivered)
-    {
-        Some(true) => say(msg!("moved-caught-up", ..facts)),
-        Some(false) => say_with_try(msg!("moved-not-caught-up", ..facts)),
+    match moved.told.first() {
+        Some(status) if status.state == Delivery::Delivered => {
+            say(msg!("moved-caught-up", ..facts))
+        }
+        Some(_) => say_with_try(msg!("moved-not-caught-up", ..facts)),
         None => Ok(()),
     }
 }
@@ -476,38 +465,28 @@ async fn read_text(typed: String) -> Done<String> {
     Ok(bytes.utf8_chunks().map(|chunk| chunk.valid()).join(" "))
 }
 
+/// Returns the text of the QR code in a picture, unless that is not an invitation.
 async fn read_picture(path: &Path) -> Done<String> {
     let file = &path.display().to_string();
     let mut bytes = Vec::new();
     // The read is asynchronous so that Ctrl-C works, and capped because a pipe has no size.
-    let most = qr::PICTURE_SIZE_MAX_BYTES as u64 + 1;
+    let max_bytes = qr::PICTURE_SIZE_MAX_BYTES as u64 + 1;
     let reading = async {
         File::open(path)
             .await?
-            .take(most)
+            .take(max_bytes)
             .read_to_end(&mut bytes)
             .await
     };
     reading.await.at_path(path)?;
+
     let scanned = spawn_blocking(move || qr::scan(&bytes))
         .await
         .map_err(CliError::internal)?;
 
     let text = scanned
         .map_err(|why| allod_core::failure::Failure::stopped(why, file))?
-        .map_err(|error| match error {
-            qr::ReadError::NotAPicture => {
-                CliError::failed(Code::Invalid, msg!("cli-not-a-picture", file))
-            }
-            qr::ReadError::TooManyBytes { .. } | qr::ReadError::TooLarge { .. } => {
-                CliError::failed(Code::TooLarge, msg!("cli-picture-too-large", file))
-            }
-            qr::ReadError::NoCode { width, height } => {
-                let width = width.to_string();
-                let height = height.to_string();
-                CliError::failed(Code::Invalid, msg!("cli-no-code", file, width, height))
-            }
-        })?;
+        .map_err(|error| scan_error(error, file))?;
 
     if matches!(read_invitation(&text), Err(Refusal::NotAnInvitation { .. })) {
         let begins: String = text.chars().take(6).collect();
@@ -519,20 +498,36 @@ async fn read_picture(path: &Path) -> Done<String> {
     Ok(text)
 }
 
-/// Waits until the pairing is past the stage `seen`, and returns it. An ended pairing is an error.
+fn scan_error(error: qr::ReadError, file: &str) -> CliError {
+    match error {
+        qr::ReadError::NotAPicture => {
+            CliError::failed(Code::Invalid, msg!("cli-not-a-picture", file))
+        }
+        qr::ReadError::TooManyBytes { .. } | qr::ReadError::TooLarge { .. } => {
+            CliError::failed(Code::TooLarge, msg!("cli-picture-too-large", file))
+        }
+        qr::ReadError::NoCode { width, height } => {
+            let width = width.to_string();
+            let height = height.to_string();
+            CliError::failed(Code::Invalid, msg!("cli-no-code", file, width, height))
+        }
+    }
+}
+
+/// Waits until the pairing is past the stage `stage`, and returns it. An ended pairing is an error.
 async fn await_stage(
     session: &Session,
     id: &str,
-    seen: PairingState,
-    mut known: Option<PairingJson>,
+    stage: PairingState,
+    mut latest: Option<PairingJson>,
 ) -> Done<PairingJson> {
     loop {
-        match known {
-            Some(view) if view.stage == PairingState::Ended => {
-                return Err(Failure::from_json(&view.error.unwrap_or_default())?.into());
+        match latest {
+            Some(pairing) if pairing.stage == PairingState::Ended => {
+                return Err(Failure::from_json(&pairing.error.unwrap_or_default())?.into());
             }
-            Some(view) if view.stage != seen => return Ok(view),
-            _ => known = Some(session.call(ShowPairing::new(id).seen(seen)).await?),
+            Some(pairing) if pairing.stage != stage => return Ok(pairing),
+            _ => latest = Some(session.call(ShowPairing::new(id).seen(stage)).await?),
         }
     }
 }
@@ -550,62 +545,82 @@ struct PairedJson<'a> {
 }
 
 /// Shows the words, asks for confirmation, and waits until the pairing completes.
-async fn compare(session: &Session, id: &str, mut view: PairingJson, consent: Consent) -> Done {
-    if view.stage == PairingState::Comparing {
-        if !view.by_code {
-            or_give_up(session, show_words(&view, consent)).await?;
-        }
-
-        if consent.is_asked() {
-            note(&introduced(session, "pairing-with", &view).await);
-            if view.by_code {
-                notice("pairing-by-code");
-            }
-            if view.device {
-                notice("devices-warning");
-            }
-        }
-
-        let (question, refusal) = if view.by_code {
-            ("pairing-by-code-ask", Refusal::CodeDeclined {})
-        } else {
-            ("pairing-ask", Refusal::WordsDiffer {})
-        };
-        let same = consent.yes || or_give_up(session, ask_yes_no(question).await).await?;
-        let answer = session
-            .call(ConfirmPairing::new(id, ConfirmRequest { same }))
-            .await;
-        if !same {
-            return Err(refusal.into());
-        }
-        view = answer?;
+async fn compare(session: &Session, id: &str, mut pairing: PairingJson, consent: Consent) -> Done {
+    if pairing.stage == PairingState::Comparing {
+        pairing = confirm_pairing(session, id, &pairing, consent).await?;
     }
 
-    if view.stage == PairingState::Waiting && !view.by_code {
+    if pairing.stage == PairingState::Waiting && !pairing.by_code {
         remark("pairing-waiting");
     }
 
-    let view = await_stage(session, id, PairingState::Waiting, Some(view)).await?;
+    let pairing = await_stage(session, id, PairingState::Waiting, Some(pairing)).await?;
+    print_paired(session, &pairing).await
+}
+
+/// Asks whether both sides show the same words, and sends the answer to the node. For a counter
+/// code it asks whether to connect instead.
+async fn confirm_pairing(
+    session: &Session,
+    id: &str,
+    pairing: &PairingJson,
+    consent: Consent,
+) -> Done<PairingJson> {
+    if !pairing.by_code {
+        or_give_up(session, show_words(pairing, consent)).await?;
+    }
+
+    if consent.is_asked() {
+        note(&introduced(session, "pairing-with", pairing).await);
+        if pairing.by_code {
+            notice("pairing-by-code");
+        }
+        if pairing.device {
+            notice("devices-warning");
+        }
+    }
+
+    let (question, refusal) = if pairing.by_code {
+        ("pairing-by-code-ask", Refusal::CodeDeclined {})
+    } else {
+        ("pairing-ask", Refusal::WordsDiffer {})
+    };
+    let same = consent.yes || or_give_up(session, ask_yes_no(question).await).await?;
+    let answer = session
+        .call(ConfirmPairing::new(id, ConfirmRequest { same }))
+        .await;
+
+    // After a no, the refusal is reported whatever the node answers.
+    if same { answer } else { Err(refusal.into()) }
+}
+
+/// Prints the result of a completed pairing, and what to do next.
+async fn print_paired(session: &Session, pairing: &PairingJson) -> Done {
     end_if_json(&PairedJson {
-        peer: view.peer.as_deref(),
-        words: &view.words,
-        emoji: view.emoji.iter().map(|each| each.emoji.as_str()).collect(),
-        confirmed: view.confirmed,
-        account: view.account.as_deref(),
-        by_code: view.by_code.then_some(true),
+        peer: pairing.peer.as_deref(),
+        words: &pairing.words,
+        emoji: pairing
+            .emoji
+            .iter()
+            .map(|symbol| symbol.emoji.as_str())
+            .collect(),
+        confirmed: pairing.confirmed,
+        account: pairing.account.as_deref(),
+        by_code: pairing.by_code.then_some(true),
     })?;
-    let peer = view.peer.as_text();
-    if view.device {
-        warn_of_others(&view);
+
+    let peer = pairing.peer.as_text();
+    if pairing.device {
+        warn_of_others(pairing);
         return say(msg!("devices-paired", peer));
     }
 
-    print(&introduced(session, "pairing-done", &view).await)?;
-    warn_of_others(&view);
-    if view.by_code {
+    print(&introduced(session, "pairing-done", pairing).await)?;
+    warn_of_others(pairing);
+    if pairing.by_code {
         return say(msg!(
             "pairing-by-code-next",
-            words = numbered(view.words.iter().map(safe_text)),
+            words = numbered(pairing.words.iter().map(safe_text)),
             peer
         ));
     }
@@ -613,34 +628,33 @@ async fn compare(session: &Session, id: &str, mut view: PairingJson, consent: Co
 }
 
 /// Returns a sentence that names the other side, and says whether that name is proven.
-async fn introduced(session: &Session, id: &str, view: &PairingJson) -> String {
-    let peer = view.peer.as_text();
-    let unproven = shown::unproven_of(session, peer).await;
-    format!("{} {unproven}", translate(msg!(id, peer)))
+async fn introduced(session: &Session, id: &str, pairing: &PairingJson) -> String {
+    let peer = pairing.peer.as_text();
+    let identity = shown::unproven_of(session, peer).await;
+    format!("{} {identity}", translate(msg!(id, peer)))
 }
 
-fn show_words(view: &PairingJson, consent: Consent) -> Done {
-    let emoji = view.emoji.iter().map(|each| {
+fn show_words(pairing: &PairingJson, consent: Consent) -> Done {
+    let emoji = pairing.emoji.iter().map(|symbol| {
         let name = if lang() == Lang::French {
-            &each.name_fr
+            &symbol.name_fr
         } else {
-            &each.name
+            &symbol.name
         };
-        format!("{name} {}", safe_text(&each.emoji))
+        format!("{name} {}", safe_text(&symbol.emoji))
     });
-    let words = numbered(view.words.iter().map(safe_text));
+    let words = numbered(pairing.words.iter().map(safe_text));
     let mut lines = vec![
         translate("pairing-compare"),
         format!("  {words}"),
         format!("  {}", numbered(emoji)),
     ];
-    lines.extend(
-        view.account
-            .iter()
-            .map(|account| translate(msg!("pairing-account", account))),
-    );
+    if let Some(account) = &pairing.account {
+        lines.push(translate(msg!("pairing-account", account)));
+    }
+
     consent.preview(&lines)?;
-    warn_of_others(view);
+    warn_of_others(pairing);
     Ok(())
 }
 
@@ -651,9 +665,9 @@ fn numbered(words: impl Iterator<Item = String>) -> String {
         .join("  ")
 }
 
-fn warn_of_others(view: &PairingJson) {
-    if view.others_tried > 0 {
-        remark(msg!("pairing-others", count = view.others_tried));
+fn warn_of_others(pairing: &PairingJson) {
+    if pairing.others_tried > 0 {
+        remark(msg!("pairing-others", count = pairing.others_tried));
     }
 }
 

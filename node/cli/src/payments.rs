@@ -1,7 +1,7 @@
 //! The command `payments`.
 
 use allod_api::{PaymentJson, PaymentsTotalJson};
-use allod_core::finance::sums::categories;
+use allod_finance::sums::categories;
 use allod_formats::payee::key;
 use allod_messages::insights::figures::{counted, group_name, number};
 use clap::Args;

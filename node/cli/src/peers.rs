@@ -20,7 +20,8 @@ use crate::terminal::{
 };
 
 commands! {
-    Peers(ListingArgs<PeersAction>) => peers, Notes::items::<PeerJson>().example("allod peers").reminding();
+    Peers(ListingArgs<PeersAction>) => peers,
+        Notes::items::<PeerJson>().example("allod peers").reminding();
     Sync(SyncArgs) => sync, Notes::items::<PeerJson>().reminding();
 }
 
@@ -61,13 +62,13 @@ async fn peers(session: &Session, args: ListingArgs<PeersAction>) -> Done {
                 .await
         }
         Some(PeersAction::Account { peer, account, .. }) => {
-            let now = session
+            let updated = session
                 .answer(SetPeerAccount::new(peer).account(account))
                 .await?;
             say(msg!(
                 "peer-account-set",
-                peer = now.peer,
-                account = now.account.as_text()
+                peer = updated.peer,
+                account = updated.account.as_text()
             ))
         }
         Some(PeersAction::Customer {
@@ -75,35 +76,52 @@ async fn peers(session: &Session, args: ListingArgs<PeersAction>) -> Done {
             number,
             consent,
             ..
-        }) => {
-            let known = session.call(ShowPeer::new(&peer)).await?;
-            if known.by_code && number.is_some() {
-                let question = msg!(
-                    "peer-customer-words",
-                    peer = &known.peer,
-                    words = known.words.join(" ")
-                );
-                consent.confirm(question).await?;
-            }
-
-            let now = session
-                .answer(SetPeerCustomer::new(known.id).customer(number))
-                .await?;
-            say(msg!(
-                "peer-customer-set",
-                peer = now.peer,
-                number = now.customer.as_text()
-            ))
-        }
+        }) => set_customer_number(session, &peer, number, consent).await,
     }
 }
 
+/// Sets or removes the number by which the company knows a customer.
+async fn set_customer_number(
+    session: &Session,
+    name: &str,
+    number: Option<String>,
+    consent: Consent,
+) -> Done {
+    // Anybody can scan a counter code, so the words confirm who this customer is.
+    let peer = session.call(ShowPeer::new(name)).await?;
+    if peer.by_code && number.is_some() {
+        let question = msg!(
+            "peer-customer-words",
+            peer = &peer.peer,
+            words = peer.words.join(" ")
+        );
+        consent.confirm(question).await?;
+    }
+
+    let request = SetPeerCustomer::new(peer.id).customer(number);
+    let updated = session.answer(request).await?;
+    say(msg!(
+        "peer-customer-set",
+        peer = updated.peer,
+        number = updated.customer.as_text()
+    ))
+}
+
 fn online(peer: &PeerJson) -> String {
-    match (peer.online, local_time(&peer.last_seen)) {
-        (true, _) if peer.via.is(Via::Market) => translate("markets-online"),
-        (true, _) => translate("online"),
-        (_, seen) if seen.is_empty() => translate("never-seen"),
-        (_, seen) => seen,
+    if peer.online {
+        let id = if peer.via.is(Via::Market) {
+            "markets-online"
+        } else {
+            "online"
+        };
+        return translate(id);
+    }
+
+    let last_seen = local_time(&peer.last_seen);
+    if last_seen.is_empty() {
+        translate("never-seen")
+    } else {
+        last_seen
     }
 }
 
@@ -142,9 +160,11 @@ async fn list(session: &Session, page: &PagingArgs) -> Done {
     if is_json() {
         return Ok(());
     }
-    let all = session.call(ListUntold::new()).await?.items;
-    all.iter()
-        .try_for_each(|one| shown::say_untold(&one.peer, Some(&one.untold), None))
+
+    for item in session.call(ListUntold::new()).await?.items {
+        shown::say_untold(&item.peer, Some(&item.untold), None)?;
+    }
+    Ok(())
 }
 
 async fn show(session: &Session, name: &str) -> Done {
@@ -169,29 +189,7 @@ async fn show(session: &Session, name: &str) -> Done {
         "column-last-problem" => shown::last_problem(peer.last_problem.as_ref()),
     })?;
 
-    if peer.needs_market {
-        let theirs = peer.other_markets.first().cloned();
-        let id = if theirs.is_some() {
-            "doctor-market-theirs"
-        } else {
-            "doctor-market-needed"
-        };
-        say_with_try(msg!(
-            id,
-            peer = &peer.peer,
-            market = theirs.unwrap_or_default()
-        ))?;
-    } else if !peer.offered_markets.is_empty() {
-        say_with_try(msg!(
-            "markets-offered-line",
-            peer = &peer.peer,
-            market = peer.offered_markets.join(", ")
-        ))?;
-    }
-
-    if let Some(market) = &peer.lost_box_at {
-        say_with_try(msg!("markets-lost-peer", peer = &peer.peer, market))?;
-    }
+    print_market_advice(&peer)?;
     if peer.by_code {
         say(msg!("peer-by-code", words = peer.words.join(" ")))?;
     }
@@ -209,6 +207,28 @@ async fn show(session: &Session, name: &str) -> Done {
             count = concern.count,
             peer = &peer.peer
         ))?;
+    }
+    Ok(())
+}
+
+/// Says if a market is needed or offered to reach the peer, or if its mailbox there is lost.
+fn print_market_advice(peer: &PeerJson) -> Done {
+    if peer.needs_market {
+        let (id, market) = match peer.other_markets.first() {
+            Some(market) => ("doctor-market-theirs", market.as_str()),
+            None => ("doctor-market-needed", ""),
+        };
+        say_with_try(msg!(id, peer = &peer.peer, market))?;
+    } else if !peer.offered_markets.is_empty() {
+        say_with_try(msg!(
+            "markets-offered-line",
+            peer = &peer.peer,
+            market = peer.offered_markets.join(", ")
+        ))?;
+    }
+
+    if let Some(market) = &peer.lost_box_at {
+        say_with_try(msg!("markets-lost-peer", peer = &peer.peer, market))?;
     }
     Ok(())
 }

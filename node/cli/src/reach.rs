@@ -16,7 +16,8 @@ use crate::terminal::{
 const ROUTER_WITHIN: Duration = Duration::from_secs(40);
 
 commands! {
-    Reach(ReachArgs) => reach, Notes::json::<ReachJson>().example("allod reach address shop.example:4001");
+    Reach(ReachArgs) => reach,
+        Notes::json::<ReachJson>().example("allod reach address shop.example:4001");
 }
 
 #[derive(Args)]
@@ -42,6 +43,7 @@ async fn reach(session: &Session, args: ReachArgs) -> Done {
         Way::Off => SetReach::new(),
     };
     let answer: ReachJson = json_or(&session.json_within(request, ROUTER_WITHIN).await?)?;
+
     match allod_messages::reach::place(&answer.announce) {
         Some(address) => say(msg!("reach-chosen", address))?,
         None => say("reach-stopped")?,
@@ -54,7 +56,8 @@ async fn reach(session: &Session, args: ReachArgs) -> Done {
     }
 }
 
-/// Says, for `status`, whether a customer has come from outside, and what is wrong with the router.
+/// Prints for `status` what is wrong with the router, and whether a customer has connected from
+/// outside. The latter is left out unless the node has an address to be reached at.
 pub fn say_known(outside: Option<&OutsideJson>, has_reach: bool) -> Done {
     let Some(outside) = outside else {
         return Ok(());

@@ -1,5 +1,5 @@
 //! The `recipients` command, `get --for`, and the lines with which other commands say who else gets
-//! a loan.
+//! the values of a grant.
 
 use allod_api::{
     AddRecipient, AskJson, ListRecipients, OwnRecipientJson, PassOn, RecipientJson,
@@ -10,7 +10,7 @@ use clap::{Args, Subcommand};
 use itertools::Itertools;
 
 use crate::terminal::{
-    Done, Session,
+    Done, Row, Session,
     arguments::ListingArgs,
     forms::{name_things, typed_purpose},
     notes::Notes,
@@ -20,16 +20,17 @@ use crate::terminal::{
 
 commands! {
     Recipients(ListingArgs<Action>) => recipients,
-        Notes::items::<OwnRecipientJson>()
-            .example("allod recipients add DPD --site dpd.example --purpose delivery --gets contact/me/name");
+        Notes::items::<OwnRecipientJson>().example(concat!(
+            "allod recipients add DPD --site dpd.example ",
+            "--purpose delivery --gets contact/me/name"
+        ));
 }
 
 #[derive(Subcommand)]
 pub enum Action {
     // The usual usage has the name last, where `--gets` would take it.
-    #[command(
-        override_usage = "allod recipients add <NAME> --site <HOST> --purpose <PURPOSE> --gets <SELECTOR>..."
-    )]
+    #[command(override_usage = "allod recipients add <NAME> --site <HOST> \
+            --purpose <PURPOSE> --gets <SELECTOR>...")]
     Add(AddArgs),
     Remove {
         name: String,
@@ -47,20 +48,21 @@ pub struct AddArgs {
     gets: Vec<String>,
 }
 
+fn recipient_row(recipient: &OwnRecipientJson) -> Row {
+    row! {
+        "recipients-column-name" => recipient.name,
+        "recipients-column-site" => recipient.site,
+        "column-purpose" => purpose_name(&recipient.purpose),
+        "recipients-column-gets" => recipient.gets,
+    }
+}
+
 async fn recipients(session: &Session, args: ListingArgs<Action>) -> Done {
-    let row = |one: &OwnRecipientJson| {
-        row! {
-            "recipients-column-name" => one.name,
-            "recipients-column-site" => one.site,
-            "column-purpose" => purpose_name(&one.purpose),
-            "recipients-column-gets" => one.gets,
-        }
-    };
     match args.action {
         None => {
             session
                 .list(ListRecipients::new(), &args.page)
-                .show("recipients-none", row)
+                .show("recipients-none", recipient_row)
                 .await
         }
         Some(Action::Add(AddArgs {
@@ -69,117 +71,114 @@ async fn recipients(session: &Session, args: ListingArgs<Action>) -> Done {
             purpose,
             gets,
         })) => {
-            let new = AddRecipient::new(&name, site, typed_purpose(&purpose)?, gets);
-            session.order(new, msg!("recipients-added", name)).await
+            let request = AddRecipient::new(&name, site, typed_purpose(&purpose)?, gets);
+            session.order(request, msg!("recipients-added", name)).await
         }
         Some(Action::Remove { name }) => {
+            let request = RemoveRecipient::new(&name);
             session
-                .order(
-                    RemoveRecipient::new(&name),
-                    msg!("recipients-removed", name),
-                )
+                .order(request, msg!("recipients-removed", name))
                 .await
         }
     }
 }
 
-/// Prints what a recipient may get. The lender is told that it was handed over.
+/// Prints the values that a recipient may get. The node notifies the lender that they were passed
+/// on.
 pub async fn pass_on(session: &Session, request: PassOn) -> Done {
     let values = session.answer(request).await?.values;
     print_table(
         &values,
-        |one| row! { "column-path" => one.path, "column-value" => value_text(&one.value) },
+        |field| row! { "column-path" => field.path, "column-value" => value_text(&field.value) },
     )
 }
 
-pub fn names(all: &[RecipientJson]) -> String {
-    all.iter().map(|one| plain(&one.name)).join(", ")
+pub fn names(recipients: &[RecipientJson]) -> String {
+    recipients
+        .iter()
+        .map(|recipient| plain(&recipient.name))
+        .join(", ")
 }
 
 /// Who else would get what is asked for, and what that means for the terms.
-pub fn asked(
-    AskJson {
-        peer, recipients, ..
-    }: &AskJson,
-) -> Vec<String> {
-    let mut lines = Vec::from_iter(recipients.iter().map(|one| {
-        let things = name_things(&one.selectors);
-        translate(msg!(
+pub fn asked(ask: &AskJson) -> Vec<String> {
+    if ask.recipients.is_empty() {
+        return Vec::new();
+    }
+
+    let peer = &ask.peer;
+    let mut lines = Vec::new();
+    for recipient in &ask.recipients {
+        let things = name_things(&recipient.selectors);
+        lines.push(translate(msg!(
             "recipients-would-get",
             peer,
             things,
-            name = &one.name,
-            site = &one.site
-        ))
-    }));
-
-    if !lines.is_empty() {
-        lines.push(translate(msg!(
-            "recipients-exception",
-            peer,
-            names = names(recipients)
-        )));
-        lines.push(translate(msg!(
-            "recipients-only-lent",
-            peer,
-            names = names(recipients)
+            name = &recipient.name,
+            site = &recipient.site
         )));
     }
+
+    let facts = facts!(peer, names = names(&ask.recipients));
+    lines.push(translate(msg!("recipients-exception", ..facts)));
+    lines.push(translate(msg!("recipients-only-lent", ..facts)));
     lines
 }
 
-/// What the recipients of our loans may get and were handed, and that taking back does not reach
-/// them.
-pub fn reached<'r>(peer: &str, all: impl IntoIterator<Item = &'r RecipientJson>) -> Vec<String> {
+/// Describes what the recipients of our grants have received and may receive, and that a revocation
+/// does not reach them.
+pub fn reached<'r>(
+    peer: &str,
+    recipients: impl IntoIterator<Item = &'r RecipientJson>,
+) -> Vec<String> {
     let mut lines = Vec::new();
-    for one in RecipientJson::merged(all) {
-        let name = &one.name;
-        let rest = one.unreported();
-        if !one.passed.is_empty() {
-            let things = name_things(&one.passed);
+    for recipient in RecipientJson::merged(recipients) {
+        let name = &recipient.name;
+        let unreported = recipient.unreported();
+        if !recipient.passed.is_empty() {
+            let things = name_things(&recipient.passed);
             lines.push(translate(msg!(
                 "recipients-gave",
                 peer,
                 things,
                 name,
-                day = one.passed_at
+                day = recipient.passed_at
             )));
         }
 
-        if !rest.is_empty() {
+        if !unreported.is_empty() {
             lines.push(translate(msg!(
                 "recipients-unreported",
                 peer,
-                things = name_things(&rest),
+                things = name_things(&unreported),
                 name
             )));
         }
-        lines.push(translate(msg!("recipients-beyond", name, site = &one.site)));
+        lines.push(translate(msg!(
+            "recipients-beyond",
+            name,
+            site = &recipient.site
+        )));
     }
     lines
 }
 
-/// Whom a company has to tell of an erasure or a correction.
-pub fn to_tell(all: &[RecipientJson]) -> Option<String> {
-    let line = |RecipientJson {
-                    name,
-                    site,
-                    passed,
-                    passed_at,
-                    ..
-                }: &RecipientJson| {
-        translate(msg!(
+/// Lists whom a company must notify of an erasure or a correction, if anybody.
+pub fn to_tell(recipients: &[RecipientJson]) -> Option<String> {
+    if recipients.is_empty() {
+        return None;
+    }
+
+    let mut lines = Vec::new();
+    for recipient in recipients {
+        lines.push(translate(msg!(
             "recipients-to-tell",
-            name,
-            site,
-            things = name_things(passed),
-            day = *passed_at
-        ))
-    };
-    (!all.is_empty()).then(|| {
-        all.iter()
-            .map(line)
-            .chain([translate("recipients-told-how")])
-            .join("\n")
-    })
+            name = &recipient.name,
+            site = &recipient.site,
+            things = name_things(&recipient.passed),
+            day = recipient.passed_at
+        )));
+    }
+    lines.push(translate("recipients-told-how"));
+    Some(lines.join("\n"))
 }

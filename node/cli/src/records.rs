@@ -11,8 +11,10 @@ use crate::terminal::notes::Notes;
 
 commands! {
     Me(me::MeArgs) => me::me, Notes::items::<FieldJson>();
-    Set(set::SetArgs) => set::set, Notes::json::<WrittenJson>().example("allod set contact/me/phone").reminding();
-    Get(get::GetArgs) => get::get, Notes::items::<FieldJson>().example("allod get contact/me/phone").reminding();
+    Set(set::SetArgs) => set::set,
+        Notes::json::<WrittenJson>().example("allod set contact/me/phone").reminding();
+    Get(get::GetArgs) => get::get,
+        Notes::items::<FieldJson>().example("allod get contact/me/phone").reminding();
     List(get::ListArgs) => get::list, Notes::items::<RecordJson>().reminding();
     History(get::HistoryArgs) => get::history,
         Notes::items::<FieldJson>().example("allod history contact/me/phone");

@@ -1,4 +1,5 @@
-//! The commands `resume` and `forget`.
+//! The commands `resume`, which resumes a relationship after a restore, and `forget`, which ends
+//! one.
 
 use allod_api::{
     AcceptBackup, DoubtJson, ForgetPeer, ForgottenJson, MaybeTime, PreviewGrant, ResumePeer,
@@ -31,7 +32,8 @@ commands! {
         Notes::json::<ResumedJson>().example("allod resume 'Corner Shop'");
 }
 
-/// Shows the exact values that resuming would send, and whom they are about.
+/// Shows the exact values that resuming would send, and whom they are about. Returns whether any
+/// grant is suspended.
 async fn show_suspended(session: &Session, consent: Consent, peer: &str) -> Done<bool> {
     let suspended =
         open_grants(session, peer, |grant| grant.state == GrantState::Suspended).await?;
@@ -48,14 +50,10 @@ async fn show_suspended(session: &Session, consent: Consent, peer: &str) -> Done
 
     for grant in &suspended {
         note(&draw(tabulate([grant], grants::row)));
-        let values = session
-            .call(
-                PreviewGrant::new(&grant.selectors)
-                    .peer(peer)
-                    .skip_missing(true),
-            )
-            .await?
-            .items;
+        let request = PreviewGrant::new(&grant.selectors)
+            .peer(peer)
+            .skip_missing(true);
+        let values = session.call(request).await?.items;
         let until = grant.until.timestamp();
         let mode = Some(grant.mode.as_str());
         grants::show_leaving(recipient, &values, &grant.purpose, until, mode, consent)?;
@@ -74,22 +72,21 @@ pub struct ResumeArgs {
 
 /// Shows what resuming would send, and asks. If nothing is suspended or paused, there is no
 /// question.
-async fn confirm_resume(
-    session: &Session,
-    ResumeArgs {
+async fn confirm_resume(session: &Session, args: &ResumeArgs) -> Done {
+    let ResumeArgs {
         peer,
         consent,
         backup,
-    }: &ResumeArgs,
-) -> Done {
+    } = args;
     let is_suspended = !backup && show_suspended(session, *consent, peer).await?;
-    let known = session.call(ShowPeer::new(peer)).await?;
-    let wanted = if *backup {
+    let details = session.call(ShowPeer::new(peer)).await?;
+    let doubt_id = if *backup {
         DoubtJson::BACKUP_WAITS
     } else {
         DoubtJson::PAUSED
     };
-    match known.doubts.iter().find(|doubt| doubt.id == wanted) {
+
+    match details.doubts.iter().find(|doubt| doubt.id == doubt_id) {
         Some(doubt) => {
             if consent.is_asked() {
                 notice(doubts::message(peer, doubt));
@@ -114,16 +111,13 @@ async fn resume(session: &Session, args: ResumeArgs) -> Done {
             .order(AcceptBackup::new(peer), msg!("resume-backup-done", peer))
             .await;
     }
+
     let answer = session.answer(ResumePeer::new(peer)).await?;
     say(msg!("resume-done", count = answer.resumed.len(), peer))?;
 
-    // The loans are resumed, so a failure to learn of a pause must not fail the command.
-    if session
-        .client
-        .call(ShowPeer::new(peer))
-        .await
-        .is_ok_and(|known| known.is_paused())
-    {
+    // The grants are resumed, so a failure to learn of a pause must not fail the command.
+    let details = session.client.call(ShowPeer::new(peer)).await;
+    if details.is_ok_and(|details| details.is_paused()) {
         crate::terminal::forms::say_with_try(msg!("resume-still-paused", peer))?;
     }
     Ok(())
@@ -136,14 +130,15 @@ pub struct ForgetArgs {
     consent: Consent,
 }
 
+/// Ends a relationship and all its grants, after a confirmation.
 async fn forget(session: &Session, args: ForgetArgs) -> Done {
     let peer = &args.peer;
     let consent = args.consent;
-    if !consent.yes
-        && !preview_grants(session, consent, peer, |_| true).await?
-        && consent.is_asked()
-    {
-        notice(msg!("no-grants-with", peer));
+    if !consent.yes {
+        let has_grants = preview_grants(session, consent, peer, |_| true).await?;
+        if !has_grants && consent.is_asked() {
+            notice(msg!("no-grants-with", peer));
+        }
     }
 
     consent.confirm(msg!("forget-ask", peer)).await?;
@@ -151,36 +146,26 @@ async fn forget(session: &Session, args: ForgetArgs) -> Done {
     let revoked = answer.revoked.len();
     say(msg!("forget-done", count = revoked, peer))?;
     print_lines(crate::recipients::reached(peer, &answer.recipients))?;
-    if revoked == 0
-        && answer
-            .told
-            .first()
-            .is_some_and(|told| told.state == Delivery::Delivered)
-    {
+
+    let status = answer.told.first();
+    if revoked == 0 && status.is_some_and(|status| status.state == Delivery::Delivered) {
         return say(msg!("forget-told", peer));
     }
-
     grants::say_heard(&answer.told, None)?;
-    if let Some(told) = answer
-        .told
-        .first()
-        .filter(|told| revoked > 0 && told.state == Delivery::Kept)
-    {
-        // The connection has ended, so a failure to learn the day must not fail the command.
-        let known = session.call(ShowPeer::new(&told.peer)).await.ok();
-        let until = known
-            .and_then(|peer| peer.untold)
-            .map(|untold| local_time(&untold.readable_until));
-        say(msg!(
-            "forget-readable",
-            until = until.unwrap_or_default(),
-            peer
-        ))?;
+    if revoked == 0 {
+        return Ok(());
     }
 
-    if revoked == 0 {
-        Ok(())
-    } else {
-        say(msg!("revoke-limits", peer))
+    if let Some(status) = status
+        && status.state == Delivery::Kept
+    {
+        // The relationship has ended, so a failure to learn the day must not fail the command.
+        let details = session.call(ShowPeer::new(&status.peer)).await.ok();
+        let undelivered = details.and_then(|details| details.untold);
+        let until = undelivered
+            .map(|revocation| local_time(&revocation.readable_until))
+            .unwrap_or_default();
+        say(msg!("forget-readable", until, peer))?;
     }
+    say(msg!("revoke-limits", peer))
 }

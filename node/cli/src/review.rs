@@ -1,4 +1,5 @@
-//! The `review` command.
+//! The `review` command, with which a company approves the keys, logins and codes that a restore
+//! has disabled.
 
 use allod_api::{ApproveReview, Request, ReviewJson, ShowReview};
 use allod_protocol::{
@@ -26,16 +27,18 @@ pub struct ReviewArgs {
 }
 
 async fn review(session: &Session, args: ReviewArgs) -> Done {
-    let request = args.approve.map_or(ShowReview::new().to_call(), |id| {
-        ApproveReview::new(id).to_call()
-    });
-    let waiting = session.answer(request).await?;
-    if waiting.is_empty() {
+    let request = match args.approve {
+        Some(id) => ApproveReview::new(id).to_call(),
+        None => ShowReview::new().to_call(),
+    };
+    let pending = session.answer(request).await?;
+    if pending.is_empty() {
         say("review-none")?;
     } else {
-        show(&waiting)?;
+        show(&pending)?;
     }
-    let Some(customers) = waiting.customers else {
+
+    let Some(customers) = pending.customers else {
         return Ok(());
     };
 
@@ -52,8 +55,8 @@ async fn review(session: &Session, args: ReviewArgs) -> Done {
 }
 
 /// Prints what waits, each with the command that approves it.
-fn show(waiting: &ReviewJson) -> Done {
-    if let Some(systems) = &waiting.systems {
+fn show(pending: &ReviewJson) -> Done {
+    if let Some(systems) = &pending.systems {
         say_with_try(msg!(
             "review-systems",
             id = SYSTEMS,
@@ -62,16 +65,16 @@ fn show(waiting: &ReviewJson) -> Done {
         ))?;
     }
 
-    show_keys(waiting)?;
-    for login in &waiting.logins {
+    show_keys(pending)?;
+    for login in &pending.logins {
         say_with_try(msg!("review-login", id = &login.login, name = &login.name))?;
     }
 
-    show_codes(waiting)?;
-    if waiting.mirror {
+    show_codes(pending)?;
+    if pending.mirror {
         say_with_try(msg!("review-mirror", id = MIRROR))?;
     }
-    if waiting.gifts {
+    if pending.gifts {
         say_with_try(msg!("review-gifts", id = GIFTS))?;
     }
 
@@ -79,8 +82,8 @@ fn show(waiting: &ReviewJson) -> Done {
     say_apart(msg!("review-all", id = ALL))
 }
 
-pub fn show_keys(waiting: &ReviewJson) -> Done {
-    for key in &waiting.keys {
+pub fn show_keys(pending: &ReviewJson) -> Done {
+    for key in &pending.keys {
         say_with_try(msg!(
             "review-key",
             id = &key.key,
@@ -91,14 +94,15 @@ pub fn show_keys(waiting: &ReviewJson) -> Done {
     Ok(())
 }
 
-pub fn show_codes(waiting: &ReviewJson) -> Done {
-    for code in &waiting.codes {
+pub fn show_codes(pending: &ReviewJson) -> Done {
+    for code in &pending.codes {
         say_with_try(msg!("review-code", made = code.made, id = &code.code))?;
     }
     Ok(())
 }
 
-/// What waits, for a command that mentions it below its own output. It is empty with `--json`.
+/// Fetches what awaits approval, for a command that mentions it below its own output. It is empty
+/// with `--json`.
 pub async fn to_mention(session: &Session) -> ReviewJson {
     if is_json() {
         return ReviewJson::default();

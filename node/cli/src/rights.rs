@@ -5,9 +5,9 @@ mod outcome;
 use std::path::PathBuf;
 
 use allod_api::{
-    ADDRESS_PATH, AddLetterStep, AnswerRight, ExplanationJson, ListRights, OutcomeWord, Request,
+    ADDRESS_PATH, AddLetterStep, AnswerRight, ExplanationJson, ListRights, OrText, OutcomeWord,
     RequestDirection, RequestJson, RequestRight, RequestState, RightWord, SentRequestJson,
-    ShowCompany, ShowPeer, ShowRight, StepKind, WithdrawRight, Word,
+    ShowCompany, ShowPeer, ShowRight, StepKind, WithdrawRight,
 };
 use allod_messages::{Facts, plain};
 use allod_protocol::step::command::{Hindrance, PeerState};
@@ -23,8 +23,8 @@ use crate::{
         forms::{say_with_try, short_form, utc_day},
         notes::Notes,
         screen::{
-            has_message, is_json, lang, note, note_lines, notice, print_json, print_lines,
-            print_properties, remark, say, term, translate, translate_those,
+            has_message, is_json, lang, note, notice, print_json, print_lines, print_properties,
+            remark, say, term, translate, translate_those,
         },
     },
 };
@@ -100,61 +100,63 @@ async fn rights(session: &Session, args: RightsArgs) -> Done {
         return list(session, &args).await;
     };
 
-    let (call, done) = match action {
-        Action::Lend(args) => return outcome::lend(session, args).await,
-        Action::Letter(action) => return letters::run(session, action).await,
+    match action {
+        Action::Request(args) => request(session, *args).await,
         Action::Show {
             request,
-            to: Some(to),
-        } => return letters::export(session, &request, &to).await,
-        Action::Show { request, .. } => return show(session, &request).await,
-        Action::Request(args) => return request(session, *args).await,
-        Action::Withdraw { request } if letters::by_letter(session, &request).await?.is_some() => {
-            return letters::add_step(session, AddLetterStep::new(request, StepKind::Withdrawn))
-                .await;
-        }
-        Action::Withdraw { request } => (WithdrawRight::new(request).to_call(), "rights-withdrawn"),
-        Action::Answer(AnswerArgs {
-            request,
-            outcome,
-            filing,
-            ground,
-            told,
-            text,
-            company,
-            consent,
-        }) => {
-            let answer = AnswerRight {
-                id: request,
-                outcome,
-                ground: ground.unwrap_or_default(),
-                text: text.unwrap_or_default(),
-                told,
-                keep: company.keep,
-                until: company.until.end()?,
-                by_hand: company.by_hand,
-                include: company.include,
-            };
-
-            if letters::file_answer(session, &answer, &filing, consent).await? {
-                return Ok(());
-            }
-            if matches!(outcome, OutcomeWord::Done | OutcomeWord::Partly) && !consent.yes {
-                outcome::confirm(session, &answer).await?;
-            }
-
-            let done = if outcome == OutcomeWord::Extend {
-                "rights-extended"
-            } else {
-                "rights-answered"
-            };
-            (answer.to_call(), done)
-        }
-    };
-    say_sent(&session.json(call).await?, done)
+            to: Some(file),
+        } => letters::export(session, &request, &file).await,
+        Action::Show { request, to: None } => show(session, &request).await,
+        Action::Answer(args) => answer_request(session, args).await,
+        Action::Lend(args) => outcome::lend(session, args).await,
+        Action::Withdraw { request } => withdraw(session, request).await,
+        Action::Letter(action) => letters::run(session, action).await,
+    }
 }
 
-/// It does not end the command with `--json`, since the number of a contract is noted afterwards.
+async fn withdraw(session: &Session, id: String) -> Done {
+    if letters::by_letter(session, &id).await?.is_some() {
+        let step = AddLetterStep::new(id, StepKind::Withdrawn);
+        return letters::add_step(session, step).await;
+    }
+
+    let sent = session.json(WithdrawRight::new(id)).await?;
+    say_sent(&sent, "rights-withdrawn")
+}
+
+/// Sends the answer to a rights request, or files the answer that came to a letter.
+async fn answer_request(session: &Session, args: AnswerArgs) -> Done {
+    let answer = AnswerRight {
+        id: args.request,
+        outcome: args.outcome,
+        ground: args.ground.unwrap_or_default(),
+        text: args.text.unwrap_or_default(),
+        told: args.told,
+        keep: args.company.keep,
+        until: args.company.until.end()?.map(OrText::Value),
+        by_hand: args.company.by_hand,
+        include: args.company.include,
+    };
+    if letters::file_answer(session, &answer, &args.filing, args.consent).await? {
+        return Ok(());
+    }
+
+    let has_effects = matches!(args.outcome, OutcomeWord::Done | OutcomeWord::Partly);
+    if has_effects && !args.consent.yes {
+        outcome::confirm(session, &answer).await?;
+    }
+
+    let success = if args.outcome == OutcomeWord::Extend {
+        "rights-extended"
+    } else {
+        "rights-answered"
+    };
+    say_sent(&session.json(answer).await?, success)
+}
+
+/// Prints the message `done`, the effects of what was sent, and whether it was delivered.
+///
+/// With `--json` it does not end the command, since the caller may still save a contract number.
 fn say_sent(answer: &Value, done: &str) -> Done {
     if is_json() {
         return print_json(answer);
@@ -165,47 +167,49 @@ fn say_sent(answer: &Value, done: &str) -> Done {
     say(msg!(done, ..facts))?;
     outcome::say_effects(&sent.request, &facts)?;
     outcome::say_left_out(&sent)?;
-    match sent
-        .told
-        .first()
-        .and_then(|told| told.because.as_ref())
-        .map(Word::known)
-    {
-        None if sent.told.is_empty() => say(msg!("rights-not-told", ..facts)),
-        None => say(msg!("rights-delivered", ..facts)),
-        Some(Some(Hindrance::OlderCopy | Hindrance::Forked | Hindrance::Contested) | None) => {
+
+    let Some(status) = sent.told.first() else {
+        return say(msg!("rights-not-told", ..facts));
+    };
+    let Some(hindrance) = &status.because else {
+        return say(msg!("rights-delivered", ..facts));
+    };
+    match hindrance.known() {
+        Some(Hindrance::OlderCopy | Hindrance::Forked | Hindrance::Contested) | None => {
             say_with_try(msg!("rights-stuck", ..facts))
         }
-        Some(Some(_)) => crate::terminal::forms::say_told(&sent.told),
+        Some(_) => crate::terminal::forms::say_told(&sent.told),
     }
 }
 
 /// Sends the request over Allod if the company's node can read it, and otherwise writes a letter.
 async fn request(session: &Session, mut args: RequestArgs) -> Done {
-    let mut new = RequestRight {
+    let mut request = RequestRight {
         who: args.who,
         right: args.right,
         paths: args.paths,
         text: args.text.unwrap_or_default(),
     };
-    let company = session.call(ShowCompany::new(&new.who)).await?;
-    let may_go_direct = args.letter.prepare(session, &new, args.consent).await?;
-    if let (Some(peer), Some(relationship), true) =
-        (&company.who.peer, &company.who.relationship, may_go_direct)
+    let company = session.call(ShowCompany::new(&request.who)).await?;
+    let may_go_direct = args.letter.prepare(session, &request, args.consent).await?;
+
+    if may_go_direct
+        && let Some(peer) = &company.who.peer
+        && let Some(relationship) = &company.who.relationship
     {
-        let own_words = std::mem::take(&mut new.text);
-        new.text = args.letter.with_number(&own_words);
-        let is_by_id = relationship.starts_with(&new.who) && new.who.starts_with("c-");
-        new.who = peer.to_owned();
-        if new.right == RightWord::Rectify && new.paths == [ADDRESS_PATH] {
-            new.paths = ["street", "postcode", "city"]
+        let typed_text = std::mem::take(&mut request.text);
+        request.text = args.letter.with_number(&typed_text);
+        let is_by_id = relationship.starts_with(&request.who) && request.who.starts_with("c-");
+        request.who = peer.to_owned();
+        if request.right == RightWord::Rectify && request.paths == [ADDRESS_PATH] {
+            request.paths = ["street", "postcode", "city"]
                 .map(|field| format!("contact/me/{field}"))
                 .into();
         }
 
-        confirm(session, &new, is_by_id, args.consent).await?;
-        new.who.clone_from(relationship);
-        match session.json(&new).await {
+        confirm(session, &request, is_by_id, args.consent).await?;
+        request.who.clone_from(relationship);
+        match session.json(&request).await {
             Err(CliError::Failed(failure)) if failure.id == "peer-too-old" => {}
             answer => {
                 say_sent(&answer?, "rights-requested")?;
@@ -213,21 +217,27 @@ async fn request(session: &Session, mut args: RequestArgs) -> Done {
             }
         }
 
-        new.text = own_words;
+        request.text = typed_text;
         remark(msg!("letter-too-old", peer));
     }
 
-    letters::request(session, &new, &args.letter, args.consent).await?;
+    letters::request(session, &request, &args.letter, args.consent).await?;
     args.letter.remember(session, &company.who.id).await
 }
 
-/// Shows the text and its recipient, and asks.
-async fn confirm(session: &Session, new: &RequestRight, is_by_id: bool, consent: Consent) -> Done {
-    let peer = session.call(ShowPeer::new(&new.who)).await?;
-    let facts = facts!(peer = &new.who, paths = new.paths.join(", "));
+/// Shows the request and its recipient, and asks. `is_by_id` says whether the person named the
+/// relationship by its id.
+async fn confirm(
+    session: &Session,
+    request: &RequestRight,
+    is_by_id: bool,
+    consent: Consent,
+) -> Done {
+    let peer = session.call(ShowPeer::new(&request.who)).await?;
+    let facts = facts!(peer = &request.who, paths = request.paths.join(", "));
     // A correction carries values, and a forgotten peer may share its name with the company that
     // the person means.
-    if new.right == RightWord::Rectify && peer.state == PeerState::Closed && !is_by_id {
+    if request.right == RightWord::Rectify && peer.state == PeerState::Closed && !is_by_id {
         return Err(CliError::usage(msg!(
             "rights-forgotten",
             id = &peer.id,
@@ -241,21 +251,17 @@ async fn confirm(session: &Session, new: &RequestRight, is_by_id: bool, consent:
             translate(msg!("leaving", ..facts)),
             shown::unproven(&peer)
         ));
-        let only = (!new.paths.is_empty()).then(|| translate(msg!("rights-only", ..facts)));
-        let lines = [
-            translate(new.right.message("right")),
-            only.unwrap_or_default(),
-            plain(&new.text),
-        ];
+        note(&format!("  {}", translate(request.right.message("right"))));
+        if !request.paths.is_empty() {
+            note(&format!("  {}", translate(msg!("rights-only", ..facts))));
+        }
+        let text = plain(&request.text);
+        if !text.is_empty() {
+            note(&format!("  {text}"));
+        }
 
-        note_lines(
-            lines
-                .iter()
-                .filter(|line| !line.is_empty())
-                .map(|line| format!("  {line}")),
-        );
-        outcome::note_corrections(session, new).await?;
-        let warning = format!("letter-{}", new.right.message("warn"));
+        outcome::note_corrections(session, request).await?;
+        let warning = format!("letter-{}", request.right.message("warn"));
         if has_message(&warning) {
             notice(msg!(warning, ..facts));
         }
@@ -285,10 +291,13 @@ fn row(request: &RequestJson) -> Row {
 }
 
 async fn list(session: &Session, args: &RightsArgs) -> Done {
-    let direction = args
-        .incoming
-        .then_some(RequestDirection::In)
-        .or(args.outgoing.then_some(RequestDirection::Out));
+    let direction = if args.incoming {
+        Some(RequestDirection::In)
+    } else if args.outgoing {
+        Some(RequestDirection::Out)
+    } else {
+        None
+    };
     session
         .pages(ListRights::new().direction(direction), &args.page)
         .show("rights-none", row)
@@ -301,40 +310,25 @@ async fn show(session: &Session, id: &str) -> Done {
         return letters::show(letter);
     }
 
-    let explained = |at, one: &ExplanationJson| {
-        row! {
-            at => one.at,
-            "rights-column-ground" => one.ground,
-            "rights-column-text" => one.text,
-            "rights-column-passed" => one.passed_to,
-        }
-    };
     let mut lines = row(&request);
-
     lines.extend(row! {
         "rights-column-asked" => request.asked,
         "rights-column-paths" => request.paths,
         "rights-column-text" => request.text,
         "rights-column-received" => request.received,
     });
-    lines.extend(
-        request
-            .extension
-            .iter()
-            .flat_map(|one| explained("rights-column-extended", one)),
-    );
-
-    lines.extend(
-        request
-            .answer
-            .iter()
-            .flat_map(|one| explained("column-ended", one)),
-    );
+    if let Some(extension) = &request.extension {
+        lines.extend(explanation_row("rights-column-extended", extension));
+    }
+    if let Some(answer) = &request.answer {
+        lines.extend(explanation_row("column-ended", answer));
+    }
     print_properties(&lines)?;
+
     let facts = facts(&request);
     outcome::show(session, &request, &facts).await?;
-    let is_ours = request.is_ours();
 
+    let is_ours = request.is_ours();
     let notes = [
         ("rights-no-receipt", request.received.is_none()),
         (
@@ -349,6 +343,16 @@ async fn show(session: &Session, id: &str) -> Done {
         print_lines(translate_those(&notes, &facts))
     } else {
         Ok(())
+    }
+}
+
+/// The properties of an extension or an answer, with `time_label` as the name of its time.
+fn explanation_row(time_label: &'static str, explanation: &ExplanationJson) -> Row {
+    row! {
+        time_label => explanation.at,
+        "rights-column-ground" => explanation.ground,
+        "rights-column-text" => explanation.text,
+        "rights-column-passed" => explanation.passed_to,
     }
 }
 

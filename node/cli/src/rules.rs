@@ -49,23 +49,15 @@ async fn rules(session: &Session, args: ListingArgs<Action>) -> Done {
     }
 }
 
-async fn add(
-    session: &Session,
-    AddArgs {
-        action,
-        who,
-        purpose,
-        what,
-    }: AddArgs,
-) -> Done {
-    let rule = session
-        .answer(AddRule {
-            action,
-            who,
-            purposes: purpose,
-            what,
-        })
-        .await?;
+async fn add(session: &Session, args: AddArgs) -> Done {
+    let request = AddRule {
+        action: args.action,
+        who: args.who,
+        purposes: args.purpose,
+        what: args.what,
+    };
+    let rule = session.answer(request).await?;
+    // The last cell counts the asks that the rule has answered, which are none yet.
     print_properties(&row(&rule)[..5])?;
 
     if let Some(who) = rule.who
@@ -87,8 +79,7 @@ async fn add(
 }
 
 fn row(rule: &RuleJson) -> Row {
-    let or = |text: String, id| if text.is_empty() { translate(id) } else { text };
-    let (does, things, no_things, no_purpose) = match rule.action {
+    let (action, selectors, no_selectors, no_purpose) = match rule.action {
         RuleAction::Refuse => (
             "rules-refuses",
             &rule.what,
@@ -102,45 +93,60 @@ fn row(rule: &RuleJson) -> Row {
             "rules-same-purpose",
         ),
     };
-
-    let nobody = if rule.relationship.is_some() {
+    let no_peer = if rule.relationship.is_some() {
         "rules-stranger"
     } else {
         "rules-anybody"
     };
+    let purposes = rule
+        .purposes
+        .iter()
+        .map(|purpose| purpose_name(purpose))
+        .join(", ");
+
     row! {
         "rules-column-rule" => rule.rule,
-        "rules-column-does" => translate(does),
-        "column-peer" => or(safe_text(&rule.who), nobody),
-        "column-what" => or(name_things(things), no_things),
-        "column-purpose" => or(rule.purposes.iter().map(|purpose| purpose_name(purpose)).join(", "), no_purpose),
+        "rules-column-does" => translate(action),
+        "column-peer" => or_placeholder(safe_text(&rule.who), no_peer),
+        "column-what" => or_placeholder(name_things(selectors), no_selectors),
+        "column-purpose" => or_placeholder(purposes, no_purpose),
         "rules-column-answered" => rule.answered,
     }
 }
 
+/// Replaces an empty text with the message `placeholder_id`.
+fn or_placeholder(text: String, placeholder_id: &str) -> String {
+    if text.is_empty() {
+        translate(placeholder_id)
+    } else {
+        text
+    }
+}
+
+/// Lists the grants that rules have made, and then the rules.
 async fn list(session: &Session, page: &PagingArgs) -> Done {
     if !is_json() {
-        for loan in session.call(ListRuleLoans::new()).await?.items {
+        for grant in session.call(ListRuleLoans::new()).await?.items {
             let facts = facts!(
-                peer = &loan.peer,
-                things = name_things(&loan.selectors),
-                when = loan.at,
-                line = revoke_line(&loan.peer, &loan.selectors),
-                id = &loan.grant
+                peer = &grant.peer,
+                things = name_things(&grant.selectors),
+                when = grant.at,
+                line = revoke_line(&grant.peer, &grant.selectors),
+                id = &grant.grant
             );
+            let advice = if grant.active {
+                "watching-take-back"
+            } else {
+                "rules-loan-over"
+            };
+
             say(msg!("rules-lent", ..facts))?;
-            say(msg!(
-                if loan.active {
-                    "watching-take-back"
-                } else {
-                    "rules-loan-over"
-                },
-                ..facts
-            ))?;
+            say(msg!(advice, ..facts))?;
             say(msg!("rules-keep", ..facts))?;
             print("")?;
         }
     }
+
     session
         .list(ListRules::new(), page)
         .show("rules-none", row)

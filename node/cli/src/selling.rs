@@ -31,7 +31,8 @@ commands! {
 
 #[derive(Args)]
 pub struct IntentsArgs {
-    #[arg(value_name = "REQUEST", conflicts_with_all = ["category", "area", "from", "offline", "limit", "after"])]
+    #[arg(value_name = "REQUEST")]
+    #[arg(conflicts_with_all = ["category", "area", "from", "offline", "limit", "after"])]
     intent: Option<String>,
     #[arg(long)]
     category: Option<String>,
@@ -102,12 +103,13 @@ async fn intents(session: &Session, args: IntentsArgs) -> Done {
 
 fn wish_row(wish: &IntentJson) -> Row {
     let category = selling::category(lang(), &wish.category);
+    let disclosed = selling::tells(lang(), wish);
     row! {
         "offers-column-wish" => short_form(&wish.intent),
         "offers-column-from" => wish.peer.clone().unwrap_or_else(|| translate("offers-stranger")),
         "column-what" => format!("{category}, {}", safe_text(&wish.area)),
         "offers-column-says" => fit_cell(wish.says.as_text()),
-        "offers-column-tells" => selling::tells(lang(), wish).iter().map(|(_, value)| value).join("; "),
+        "offers-column-tells" => disclosed.iter().map(|(_, value)| value).join("; "),
         "column-until" => wish.until,
         "offers-column-quotes" => wish.quotes.len(),
     }
@@ -115,11 +117,14 @@ fn wish_row(wish: &IntentJson) -> Row {
 
 fn one_wish(wish: &IntentJson) -> Done {
     let mut lines = wish_row(wish);
-    lines
-        .iter_mut()
-        .filter(|(id, _)| *id == "offers-column-says")
-        .for_each(|line| line.1 = safe_text(&wish.says));
+    // The table shortens the wish's text, which is shown whole here.
+    for (column, cell) in &mut lines {
+        if *column == "offers-column-says" {
+            *cell = safe_text(&wish.says);
+        }
+    }
     print_properties(&lines)?;
+
     let Some(accepts) = wish.accepts_terms else {
         return Ok(());
     };
@@ -129,32 +134,37 @@ fn one_wish(wish: &IntentJson) -> Done {
     } else {
         "offers-terms-open"
     })?;
-    let mut clauses = wish.clauses.iter().zip(1..);
-    clauses.try_for_each(|(clause, number)| print(&format!("{number:>3}. {}", clause.said(lang()))))
+    for (clause, number) in wish.clauses.iter().zip(1..) {
+        print(&format!("{number:>3}. {}", clause.said(lang())))?;
+    }
+    Ok(())
 }
 
 async fn offers(session: &Session, page: PagingArgs) -> Done {
     session
         .pages(ListOwnOffers::new(), &page)
-        .show("offers-none", |one| {
-            let audience = match (&one.peer, &one.intent) {
-                (Some(peer), _) => safe_text(peer),
-                (None, Some(intent)) => short_form(intent),
-                (None, None) => translate("offers-everybody"),
-            };
-            row! {
-                "offers-column-offer" => short_form(&one.offer),
-                "offers-column-name" => one.name,
-                "offers-column-for" => audience,
-                "offers-column-price" => fit_cell(&selling::price(lang(), &one.file)),
-                "column-state" => selling::state(lang(), one),
-                "column-until" => one.until,
-                "offers-column-chosen" => fit_cell(&one.chosen_by.join(", ")),
-            }
-        })
+        .show("offers-none", offer_row)
         .await
 }
 
+fn offer_row(offer: &OwnOfferJson) -> Row {
+    let audience = match (&offer.peer, &offer.intent) {
+        (Some(peer), _) => safe_text(peer),
+        (None, Some(wish)) => short_form(wish),
+        (None, None) => translate("offers-everybody"),
+    };
+    row! {
+        "offers-column-offer" => short_form(&offer.offer),
+        "offers-column-name" => offer.name,
+        "offers-column-for" => audience,
+        "offers-column-price" => fit_cell(&selling::price(lang(), &offer.file)),
+        "column-state" => selling::state(lang(), offer),
+        "column-until" => offer.until,
+        "offers-column-chosen" => fit_cell(&offer.chosen_by.join(", ")),
+    }
+}
+
+/// Publishes, withdraws or makes an offer, and prints where it stands.
 pub async fn run(session: &Session, command: SellerCommand) -> Done {
     let (request, done) = match command {
         SellerCommand::Publish { file } => (
@@ -164,44 +174,45 @@ pub async fn run(session: &Session, command: SellerCommand) -> Done {
         SellerCommand::Withdraw { offer } => {
             (WithdrawOffer::new(offer).to_call(), "offers-withdrawn")
         }
-        SellerCommand::Make(MakeArgs {
-            intent,
-            price,
-            file,
-            name,
-            ask,
-            valid,
-            take_terms,
-        }) => {
-            let name = name.or_else(|| price.as_ref().map(|_| translate("offers-plain-name")));
-            let file = file.as_deref().map(read_file).transpose()?;
-            let asks = Some(ask).filter(|asks| !asks.is_empty());
-            let quote = QuoteRequest {
-                price,
-                file,
-                name,
-                asks,
-                valid,
-                takes_terms: take_terms,
-            };
-            (MakeQuote::new(intent, quote).to_call(), "offers-made")
-        }
+        SellerCommand::Make(args) => (quote_request(args)?.to_call(), "offers-made"),
     };
+
     let offer = session.answer(request).await?;
     let price = selling::price(lang(), &offer.file);
     say(msg!(done, name = &offer.name, id = &offer.offer, price))?;
     print_lines(selling::places(lang(), &offer))?;
 
-    if offer.ended.is_none()
-        && offer.file["terms"].as_array().is_some_and(Vec::is_empty)
-        && offer.peer.is_none()
-    {
+    let is_public_and_open = offer.ended.is_none() && offer.peer.is_none();
+    let has_no_terms = offer.file["terms"].as_array().is_some_and(Vec::is_empty);
+    if is_public_and_open && has_no_terms {
         remark("offers-no-terms");
     }
     Ok(())
 }
 
-/// Reads an offer's file as JSON. It is the route that checks its members.
+fn quote_request(args: MakeArgs) -> Done<MakeQuote> {
+    // An offer that is only a price has no file to take a name from.
+    let mut name = args.name;
+    if name.is_none() && args.price.is_some() {
+        name = Some(translate("offers-plain-name"));
+    }
+
+    let quote = QuoteRequest {
+        price: args.price,
+        file: args.file.as_deref().map(read_file).transpose()?,
+        name,
+        asks: if args.ask.is_empty() {
+            None
+        } else {
+            Some(args.ask)
+        },
+        valid: args.valid,
+        takes_terms: args.take_terms,
+    };
+    Ok(MakeQuote::new(args.intent, quote))
+}
+
+/// Reads an offer's file as JSON. The node validates its members.
 fn read_file(path: &Path) -> Done<Value> {
     let bytes = read_at_most(path, FILE_MAX_BYTES as u64 + 1)?;
     Ok(offer::parse(&bytes).map_err(Failure::from)?)

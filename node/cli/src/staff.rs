@@ -1,8 +1,9 @@
-//! The commands `staff` and `audit`.
+//! The commands `staff`, which manages the logins to a company's page, and `audit`, which lists
+//! what they and the API keys did.
 
 use allod_api::{
     AddLogin, AddedLoginJson, AuditJson, CloseStaffPage, ListAudit, ListStaff, LoginJson,
-    OpenStaffPage, RemoveLogin, ShowStaffPage, StaffPageJson,
+    OpenStaffPage, RemoveLogin, ShowStaffPage, StaffPageJson, Word,
 };
 use allod_messages::Message;
 use allod_protocol::{model::audit::ActorKind, sharing::staff::Role};
@@ -30,7 +31,10 @@ commands! {
 pub enum Action {
     Add {
         name: String,
-        #[arg(long, value_parser = clap::builder::PossibleValuesParser::new(Role::iter().map(Role::as_str)))]
+        #[arg(
+            long,
+            value_parser = clap::builder::PossibleValuesParser::new(Role::iter().map(Role::as_str))
+        )]
         role: String,
     },
     Remove {
@@ -61,7 +65,9 @@ async fn staff(session: &Session, args: ListingArgs<Action>) -> Done {
             }
         }
         Some(Action::Add { name, role }) => {
-            let added = session.answer(AddLogin { name, role }).await?;
+            let added = session
+                .answer(AddLogin::new(name, Word::parse(&role)))
+                .await?;
             say(msg!("staff-added", name = &added.name))?;
             print(&added.password)?;
             show_page(session.call(ShowStaffPage::new()).await?)
@@ -74,19 +80,19 @@ async fn staff(session: &Session, args: ListingArgs<Action>) -> Done {
             address,
             behind_proxy,
             single_sign_on,
-        }) => show_page(
-            session
-                .answer(OpenStaffPage {
-                    address,
-                    behind_proxy,
-                    single_sign_on,
-                })
-                .await?,
-        ),
+        }) => {
+            let request = OpenStaffPage {
+                address,
+                behind_proxy,
+                single_sign_on,
+            };
+            show_page(session.answer(request).await?)
+        }
         Some(Action::Close) => show_page(session.answer(CloseStaffPage::new()).await?),
     }
 }
 
+/// Prints whether the staff page is served, at which address, and how it is secured.
 fn show_page(page: StaffPageJson) -> Done {
     let Some(url) = &page.url else {
         return say_with_try("staff-closed");
@@ -131,28 +137,25 @@ pub struct AuditArgs {
 }
 
 async fn audit(session: &Session, args: AuditArgs) -> Done {
+    let request = ListAudit::new().customer(args.customer).by(args.by);
     session
-        .pages(
-            ListAudit::new().customer(args.customer).by(args.by),
-            &args.page,
-        )
+        .pages(request, &args.page)
         .show("audit-none", audit_row)
         .await
 }
 
-fn audit_row(one: &AuditJson) -> Row {
-    let key = if one.by_kind == ActorKind::Key {
-        one.by_id.as_deref()
-    } else {
-        None
+fn audit_row(entry: &AuditJson) -> Row {
+    let actor = match &entry.by_id {
+        Some(id) if entry.by_kind == ActorKind::Key => format!("{} ({})", entry.by, short_form(id)),
+        _ => entry.by.clone(),
     };
-    let subjects = allod_messages::audit::subjects(crate::terminal::screen::lang(), one);
+    let subjects = allod_messages::audit::subjects(crate::terminal::screen::lang(), entry);
     row! {
-        "audit-column-when" => one.from,
-        "audit-column-who" => key.map_or_else(|| one.by.clone(), |id| format!("{} ({})", one.by, short_form(id))),
-        "audit-column-deed" => Message::from(format!("audit-deed-{}", one.deed)),
-        "audit-column-customer" => one.name,
-        "column-what" => subjects.unwrap_or_else(|| one.paths.clone()),
-        "audit-column-count" => one.count,
+        "audit-column-when" => entry.from,
+        "audit-column-who" => actor,
+        "audit-column-deed" => Message::from(format!("audit-deed-{}", entry.deed)),
+        "audit-column-customer" => entry.name,
+        "column-what" => subjects.unwrap_or_else(|| entry.paths.clone()),
+        "audit-column-count" => entry.count,
     }
 }

@@ -1,4 +1,5 @@
-//! The `store` command. The work happens in this process, since no node runs in the home.
+//! The `store` command, which moves a company's store to PostgreSQL and manages its shards. The
+//! work happens in this process, since no node runs in the home.
 
 use std::{num::ParseIntError, path::PathBuf};
 
@@ -21,8 +22,11 @@ use crate::terminal::{
 
 commands! {
     Store(StoreArgs) => store,
-        Notes::keys(r#"move {"shard","rows"}; join {"shard"}; restored {"shard","other_shards":[]}; secret {"done"}"#)
-            .example("allod store move --url-file db.url --secret-file store.secret");
+        Notes::keys(concat!(
+            r#"move {"shard","rows"}; join {"shard"}; "#,
+            r#"restored {"shard","other_shards":[]}; secret {"done"}"#
+        ))
+        .example("allod store move --url-file db.url --secret-file store.secret");
 }
 
 #[derive(Args)]
@@ -42,7 +46,7 @@ enum Action {
     Join {
         #[command(flatten)]
         files: Files,
-        #[arg(long, value_name = "N|new", value_parser = wanted)]
+        #[arg(long, value_name = "N|new", value_parser = parse_shard_choice)]
         shard: ShardChoice,
     },
     Restored {
@@ -67,11 +71,11 @@ struct Files {
 #[derive(Clone, Copy, Debug)]
 struct ShardChoice(Option<u8>);
 
-fn wanted(text: &str) -> Result<ShardChoice, ParseIntError> {
-    (text != "new")
-        .then(|| text.parse())
-        .transpose()
-        .map(ShardChoice)
+fn parse_shard_choice(text: &str) -> Result<ShardChoice, ParseIntError> {
+    if text == "new" {
+        return Ok(ShardChoice(None));
+    }
+    Ok(ShardChoice(Some(text.parse()?)))
 }
 
 async fn store(session: &Session, args: StoreArgs) -> Done {
@@ -87,13 +91,11 @@ async fn store(session: &Session, args: StoreArgs) -> Done {
 }
 
 /// Checks both files, and warns if other users can read one.
-async fn checked(
-    session: &Session,
-    Files {
+async fn checked(session: &Session, files: Files) -> Done<PostgresSettings> {
+    let Files {
         url_file,
         secret_file,
-    }: Files,
-) -> Done<PostgresSettings> {
+    } = files;
     let home = session.home.clone();
     let files = blocking(move || database::lasting(&home, &url_file, &secret_file)).await?;
     for path in database::open_to_others(&files.url_file, &files.secret_file) {
@@ -110,20 +112,19 @@ struct MovedJson {
 
 async fn move_in(session: &Session, files: Files, passphrase_file: Option<PathBuf>) -> Done {
     let home = session.home.clone();
-    let to = checked(session, files).await?;
-    let secret = to.secret_file.display().to_string();
-    let prepared = blocking(move || Move::prepare(&home, to)).await?;
+    let settings = checked(session, files).await?;
+    let secret = settings.secret_file.display().to_string();
+    let prepared = blocking(move || Move::prepare(&home, settings)).await?;
+
     let has_passphrase = prepared.needs_passphrase()?;
     let key = if has_passphrase {
-        Key::Passphrase(
-            Source::find(passphrase_file.as_deref())?
-                .read(passphrase_question(session))
-                .await?,
-        )
+        let source = Source::find(passphrase_file.as_deref())?;
+        Key::Passphrase(source.read(passphrase_question(session)).await?)
     } else {
         Key::None
     };
     let rows = blocking(move || prepared.finish(&key)).await?;
+
     end_if_json(&MovedJson { shard: 0, rows })?;
     say(msg!("store-moved", rows))?;
     if has_passphrase {
@@ -139,10 +140,12 @@ struct JoinedJson {
     shard: u8,
 }
 
-async fn join(session: &Session, files: Files, ShardChoice(wanted): ShardChoice) -> Done {
+/// Makes this home the standby of an existing shard, or the writer of a new one.
+async fn join(session: &Session, files: Files, ShardChoice(existing_shard): ShardChoice) -> Done {
     let home = session.home.clone();
     let files = checked(session, files).await?;
-    let (shard, name) = blocking(move || joining::join(&home, &files, wanted)).await?;
+    let (shard, name) = blocking(move || joining::join(&home, &files, existing_shard)).await?;
+
     end_if_json(&JoinedJson { shard })?;
     say(msg!(
         "store-joined",
@@ -150,7 +153,7 @@ async fn join(session: &Session, files: Files, ShardChoice(wanted): ShardChoice)
         home = session.home.display(),
         name
     ))?;
-    say(if wanted.is_some() {
+    say(if existing_shard.is_some() {
         "store-joined-standby"
     } else {
         "store-joined-new"
@@ -163,6 +166,7 @@ struct RestoredJson<'a> {
     other_shards: &'a [u8],
 }
 
+/// Puts a shard back into service after its database was restored from a backup.
 async fn restored(session: &Session, consent: Consent) -> Done {
     let home = session.home.clone();
     let unserved = blocking(move || Unserved::find(&home)).await?;

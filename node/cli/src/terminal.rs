@@ -50,8 +50,8 @@ const CLEANUP_DEADLINE: Duration = Duration::from_secs(1);
 
 /// The context of a running command.
 pub struct Session {
+    /// The folder of the node that the command addresses.
     pub home: PathBuf,
-
     pub client: Client,
     /// The request to send if the command is interrupted.
     pub on_interrupt: RefCell<Option<Call<Value>>>,
@@ -63,7 +63,7 @@ impl Session {
         answers::read(&self.json(request).await?)
     }
 
-    /// The same with another timeout.
+    /// Like [`Self::call`], with another timeout.
     pub async fn call_within<R: Request<Answer: Answer>>(
         &self,
         request: R,
@@ -78,9 +78,9 @@ impl Session {
         json_or(&self.json(request).await?)
     }
 
-    /// Sends a request, then prints the answer for a program, or the sentence `done` for a person.
-    pub async fn order(&self, request: impl Request, done: impl Into<Message>) -> Done {
-        json_or_say(&self.json(request).await?, done)
+    /// Sends a request, then prints the answer with `--json`, and otherwise the message `success`.
+    pub async fn order(&self, request: impl Request, success: impl Into<Message>) -> Done {
+        json_or_say(&self.json(request).await?, success)
     }
 
     /// Sends a request, and returns its answer as the node wrote it.
@@ -88,7 +88,7 @@ impl Session {
         self.json_within(request, ANSWER_DEADLINE)
     }
 
-    /// The same with another timeout.
+    /// Like [`Self::json`], with another timeout.
     pub fn json_within(
         &self,
         request: impl Request,
@@ -105,24 +105,28 @@ impl Session {
         self.client.call(request.to_call().untyped())
     }
 
-    /// Says which shards the answers so far have left out, if any.
+    /// Warns if a shard has not contributed to the answers so far.
     pub fn remark_missing(&self) {
-        self.take_missing()
-            .iter()
-            .for_each(|facts| remark(msg!("shards-missing", ..facts)));
+        if let Some(facts) = self.take_missing() {
+            remark(msg!("shards-missing", ..facts));
+        }
     }
 
-    /// Fails with this message if an answer has left a shard out. It ends a command that has to
-    /// reach everybody.
+    /// Fails with the message `id` if a shard has not contributed to an answer. Commands that must
+    /// reach every customer end with this check.
     pub fn fail_if_missing(&self, id: &'static str) -> Done {
-        self.take_missing().map_or(Ok(()), |facts| {
-            Err(CliError::failed(Code::Unreachable, msg!(id, ..facts)))
-        })
+        match self.take_missing() {
+            Some(facts) => Err(CliError::failed(Code::Unreachable, msg!(id, ..facts))),
+            None => Ok(()),
+        }
     }
 
     fn take_missing(&self) -> Option<Facts> {
         let missing = self.client.missing().take();
-        (!missing.is_empty()).then(|| facts!(count = missing.len(), shards = listed(&missing)))
+        if missing.is_empty() {
+            return None;
+        }
+        Some(facts!(count = missing.len(), shards = listed(&missing)))
     }
 
     /// Whether any part of a home exists, even a damaged one. Then `init` would be bad advice.

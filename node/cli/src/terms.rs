@@ -1,4 +1,5 @@
-//! The commands `terms`, `agreements` and `receipt`.
+//! The commands `terms`, `agreements` and `receipt`: the terms under which a person lends, and the
+//! proof of what both sides signed.
 
 use std::path::PathBuf;
 
@@ -27,7 +28,7 @@ use crate::{
     companies::say_how_to_address,
     peers::shown,
     terminal::{
-        CliError, Done, Explained, PagingArgs, Session,
+        CliError, Done, Explained, PagingArgs, Row, Session,
         arguments::{ListingArgs, Until},
         forms::{safe_text, short_form},
         letter_files,
@@ -45,7 +46,10 @@ commands! {
         Notes::items::<TermsJson>().example("allod terms new mine SD-BASE-DP no-ads");
     Agreements(AgreementsArgs) => agreements, Notes::items::<AgreementJson>();
     Receipt(ReceiptArgs) => receipt,
-        Notes::keys(r#"{"@context","@type","dct:identifier","dpv:hasProcess","agreement","signatures",…}"#)
+        Notes::keys(concat!(
+            r#"{"@context","@type","dct:identifier","dpv:hasProcess","#,
+            r#""agreement","signatures",…}"#
+        ))
             .example("allod receipt g-7f1k --format iso27560");
 }
 
@@ -106,43 +110,27 @@ async fn terms(session: &Session, args: ListingArgs<Action>) -> Done {
     };
     match action {
         Action::Clauses => ready_clauses(),
-        Action::Show { set }
-            if set.starts_with(ProposalId::PREFIX) || set.starts_with(AgreementId::PREFIX) =>
-        {
-            let one = session.answer(ShowProposal::new(set)).await?;
-            show_proposal(&one, Detail::MachineLines)?;
-            if one.direction == AskWay::Out {
-                print(&shown::unproven_of(session, &one.who).await)?;
-            }
-            Ok(())
-        }
-        Action::Show { set } if set.starts_with(AskId::PREFIX) => show_ask(session, set).await,
-        Action::Show { set } => show_set(&session.answer(ShowTerms::new(set)).await?, None),
+        Action::Show { set } => show_by_reference(session, set).await,
         Action::New {
             name,
             clauses,
             replace,
         } => {
-            let set = session
-                .answer(AddTerms {
-                    name,
-                    clauses,
-                    replace,
-                })
-                .await?;
-            show_set(&set, Some("terms-written"))
+            let request = AddTerms {
+                name,
+                clauses,
+                replace,
+            };
+            print_saved_set(&session.answer(request).await?, "terms-written")
         }
         Action::Default { set, scope } => {
             let set = session.answer(SetDefaultTerms { name: set, scope }).await?;
-            let is_built_in = set.terms == sets::BUILT_IN;
-            show_set(
-                &set,
-                Some(if is_built_in {
-                    "terms-chosen-built-in"
-                } else {
-                    "terms-chosen"
-                }),
-            )
+            let success = if set.terms == sets::BUILT_IN {
+                "terms-chosen-built-in"
+            } else {
+                "terms-chosen"
+            };
+            print_saved_set(&set, success)
         }
         Action::Propose(args) => propose(session, args).await,
         Action::Proposals(args) => proposals(session, args).await,
@@ -158,14 +146,12 @@ async fn terms(session: &Session, args: ListingArgs<Action>) -> Done {
                 )));
             }
 
-            let answered = session
-                .answer(AnswerProposal {
-                    id: proposal,
-                    answer,
-                    terms: set,
-                })
-                .await?;
-            show_proposal(&answered, Detail::Sentences)
+            let request = AnswerProposal {
+                id: proposal,
+                answer,
+                terms: set,
+            };
+            show_proposal(&session.answer(request).await?, Detail::Sentences)
         }
         Action::Accept { sets, none } => {
             let id = if none {
@@ -180,17 +166,38 @@ async fn terms(session: &Session, args: ListingArgs<Action>) -> Done {
     }
 }
 
+/// Shows a proposal, an agreement or the terms of an ask by its id, or a set of terms by its name.
+async fn show_by_reference(session: &Session, reference: String) -> Done {
+    if reference.starts_with(ProposalId::PREFIX) || reference.starts_with(AgreementId::PREFIX) {
+        let proposal = session.answer(ShowProposal::new(reference)).await?;
+        show_proposal(&proposal, Detail::MachineLines)?;
+        if proposal.direction == AskWay::Out {
+            print(&shown::unproven_of(session, &proposal.who).await)?;
+        }
+        Ok(())
+    } else if reference.starts_with(AskId::PREFIX) {
+        show_ask(session, reference).await
+    } else {
+        let set = session.answer(ShowTerms::new(reference)).await?;
+        show_set(&set, Detail::MachineLines)
+    }
+}
+
+/// Lists the purposes for which a set of terms is the default, and whether it is accepted.
 fn used_for(set: &TermsJson) -> String {
-    let scope = |scope: &String| {
+    let mut scopes = Vec::new();
+    for scope in &set.default_for {
         let id = format!("terms-scope-{scope}");
-        if has_message(&id) {
+        scopes.push(if has_message(&id) {
             translate(&id)
         } else {
             purpose_name(scope)
-        }
-    };
-    let accepted = set.accepted.then(|| translate("terms-scope-accepted"));
-    set.default_for.iter().map(scope).chain(accepted).join(", ")
+        });
+    }
+    if set.accepted {
+        scopes.push(translate("terms-scope-accepted"));
+    }
+    scopes.join(", ")
 }
 
 async fn list(session: &Session, page: &PagingArgs) -> Done {
@@ -209,17 +216,18 @@ async fn list(session: &Session, page: &PagingArgs) -> Done {
 }
 
 fn ready_clauses() -> Done {
-    let all: Vec<ClauseJson> = READY.iter().map(|ready| (&ready.clause()).into()).collect();
-    end_if_json(&Items::from_iter(&all))?;
-    print_table(&all, |one| {
+    let clauses: Vec<ClauseJson> = READY.iter().map(|ready| (&ready.clause()).into()).collect();
+    end_if_json(&Items::from_iter(&clauses))?;
+    print_table(&clauses, |clause| {
         row! {
-            "terms-column-word" => one.clause,
-            "terms-column-kept" => term("terms-kept", &one.kept_by),
-            "terms-column-sentence" => one.said(lang()),
+            "terms-column-word" => clause.clause,
+            "terms-column-kept" => term("terms-kept", &clause.kept_by),
+            "terms-column-sentence" => clause.said(lang()),
         }
     })
 }
 
+/// Whether a clause's machine-readable form is printed below its sentence.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Detail {
     Sentences,
@@ -228,98 +236,106 @@ enum Detail {
 
 fn clause_lines(clauses: &[ClauseJson], detail: Detail) -> Vec<String> {
     let mut lines = Vec::new();
-    for (one, number) in clauses.iter().zip(1..) {
+    for (clause, number) in clauses.iter().zip(1..) {
         lines.push(format!(
             "{number:>3}. {} ({})",
-            one.said(lang()),
-            term("terms-kept", &one.kept_by)
+            clause.said(lang()),
+            term("terms-kept", &clause.kept_by)
         ));
         if detail == Detail::MachineLines {
-            lines.push(format!("     {}", safe_text(&one.machine)));
+            lines.push(format!("     {}", safe_text(&clause.machine)));
         }
     }
     lines
 }
 
+/// Renders each difference as two lines, with the person's clause above the company's.
 fn change_lines(changes: &[TermsChangeJson]) -> Vec<String> {
-    let line = |id: &str, clause: &Option<ClauseJson>| {
-        let said = match clause {
-            Some(clause) => translate(msg!("terms-quoted", text = clause.said(lang()))),
-            None => translate("terms-says-nothing"),
-        };
-        translate(msg!(id, text = said))
-    };
-    let pairs = changes.iter().map(|one| {
-        [
-            line("terms-you-say", &one.person),
-            line("terms-it-says", &one.company),
-        ]
-    });
-    pairs
-        .flat_map(|[ours, theirs]| [format!("  - {ours}"), format!("    {theirs}")])
-        .collect()
+    let mut lines = Vec::new();
+    for change in changes {
+        let person = translate(msg!(
+            "terms-you-say",
+            text = quote_clause(change.person.as_ref())
+        ));
+        let company = translate(msg!(
+            "terms-it-says",
+            text = quote_clause(change.company.as_ref())
+        ));
+        lines.push(format!("  - {person}"));
+        lines.push(format!("    {company}"));
+    }
+    lines
 }
 
-fn show_set(set: &TermsJson, done: Option<&str>) -> Done {
+fn quote_clause(clause: Option<&ClauseJson>) -> String {
+    match clause {
+        Some(clause) => translate(msg!("terms-quoted", text = clause.said(lang()))),
+        None => translate("terms-says-nothing"),
+    }
+}
+
+fn show_set(set: &TermsJson, detail: Detail) -> Done {
     print_properties(&row! {
         "column-agreement" => title(&set.terms, lang()),
         "terms-column-used" => used_for(set),
     })?;
-    print_lines(clause_lines(
-        &set.clauses,
-        done.map_or(Detail::MachineLines, |_| Detail::Sentences),
-    ))?;
-    if done.is_some()
-        && !sets::covers_basics(
-            &set.clauses
-                .iter()
-                .map(|one| one.machine.as_str())
-                .collect_vec(),
-        )
-    {
+    print_lines(clause_lines(&set.clauses, detail))
+}
+
+/// Prints a set that was just written or chosen, any warnings about it, and the message `success`.
+fn print_saved_set(set: &TermsJson, success: &str) -> Done {
+    show_set(set, Detail::Sentences)?;
+
+    let machine_forms = set
+        .clauses
+        .iter()
+        .map(|clause| clause.machine.as_str())
+        .collect_vec();
+    if !sets::covers_basics(&machine_forms) {
         say("terms-weaker")?;
     }
 
-    let warning =
-        (done.is_some() && set.clauses.iter().any(ClauseJson::is_own)).then_some("terms-own-words");
-    warning
-        .into_iter()
-        .chain(done)
-        .try_for_each(|id| say(msg!(id, name = for_shell(&set.terms))))
+    let facts = facts!(name = for_shell(&set.terms));
+    if set.clauses.iter().any(ClauseJson::is_own) {
+        say(msg!("terms-own-words", ..facts))?;
+    }
+    say(msg!(success, ..facts))
 }
 
-fn show_proposal(one: &ProposalJson, detail: Detail) -> Done {
-    let id = short_form(one.agreement.as_ref().unwrap_or(&one.proposal));
-    let facts = facts!(peer = &one.who, id = &id);
+/// Prints a proposal's state and clauses, and the commands that answer it.
+fn show_proposal(proposal: &ProposalJson, detail: Detail) -> Done {
+    let id = short_form(proposal.agreement.as_ref().unwrap_or(&proposal.proposal));
+    let facts = facts!(peer = &proposal.who, id = &id);
     print(&format!(
         "{} ({id})",
-        translate(msg!(one.standing(), ..facts))
+        translate(msg!(proposal.standing(), ..facts))
     ))?;
-    print_lines(clause_lines(&one.clauses, detail))?;
-    if one.until.is_some() {
-        say(msg!("terms-until", day = one.until))?;
+    print_lines(clause_lines(&proposal.clauses, detail))?;
+    if proposal.until.is_some() {
+        say(msg!("terms-until", day = proposal.until))?;
     }
-    if !one.changes.is_empty() && one.direction == AskWay::Out {
+    if !proposal.changes.is_empty() && proposal.direction == AskWay::Out {
         say(msg!("terms-changes", ..facts))?;
-        print_lines(change_lines(&one.changes))?;
+        print_lines(change_lines(&proposal.changes))?;
     }
 
-    if one
+    if proposal
         .told
         .iter()
-        .any(|told| told.state != Delivery::Delivered)
+        .any(|status| status.state != Delivery::Delivered)
     {
         say(msg!("terms-queued", ..facts))?;
     }
 
-    one.answers.iter().try_for_each(|answer| {
-        let insists = *answer == TermsAnswerWord::Decline && one.direction == AskWay::Out;
-        say(if insists {
-            msg!("terms-next-insist", ..facts)
+    for answer in &proposal.answers {
+        let insists = *answer == TermsAnswerWord::Decline && proposal.direction == AskWay::Out;
+        if insists {
+            say(msg!("terms-next-insist", ..facts))?;
         } else {
-            msg!(format!("terms-next-{answer}"), ..facts)
-        })
-    })
+            say(msg!(format!("terms-next-{answer}"), ..facts))?;
+        }
+    }
+    Ok(())
 }
 
 async fn show_ask(session: &Session, id: String) -> Done {
@@ -339,15 +355,15 @@ async fn show_ask(session: &Session, id: String) -> Done {
         print_lines(clause_lines(&choice.clauses, Detail::Sentences))?;
     }
 
-    let theirs = choice
+    let company_clauses = choice
         .changes
         .into_iter()
         .filter_map(|change| change.company)
         .collect_vec();
-    if !theirs.is_empty() {
+    if !company_clauses.is_empty() {
         say("terms-page-machine")?;
     }
-    print_lines(clause_lines(&theirs, Detail::MachineLines))
+    print_lines(clause_lines(&company_clauses, Detail::MachineLines))
 }
 
 /// Returns the lines about the terms that a person reads before answering an ask. The built-in
@@ -365,9 +381,8 @@ pub fn choice_lines(ask: &str, peer: &str, choice: Option<&TermsChoiceJson>) -> 
 
     lines.extend(change_lines(&choice.changes));
     if choice.needs_answer() {
-        lines.extend(
-            ["terms-next-accept", "terms-next-insist"].map(|id| translate(msg!(id, ..facts))),
-        );
+        lines.push(translate(msg!("terms-next-accept", ..facts)));
+        lines.push(translate(msg!("terms-next-insist", ..facts)));
     }
     lines
 }
@@ -383,19 +398,26 @@ struct ProposedByLetterJson<'a> {
 /// Sends terms through Allod, or writes a letter to a company that cannot sign there.
 async fn propose(session: &Session, args: ProposeArgs) -> Done {
     let until = args.until.end()?;
-    let request = ProposeTerms::new(&args.who, &args.set).until(until.clone());
+    let request = ProposeTerms::new(&args.who, &args.set).until(until);
     match session.try_json(request).await {
         Err(ClientError::Answered(error)) if needs_letter(&error.id) => {}
-        answer => return show_proposal(&json_or(&answer.explained(session)?)?, Detail::Sentences),
+        answer => {
+            let proposal = json_or(&answer.explained(session)?)?;
+            return show_proposal(&proposal, Detail::Sentences);
+        }
     }
 
     if until.is_some() {
         return Err(CliError::usage(msg!(
             "terms-letter-has-no-end",
-            peer = args.who
+            peer = &args.who
         )));
     }
+    propose_by_letter(session, args).await
+}
 
+/// Saves and prints a letter that proposes the terms.
+async fn propose_by_letter(session: &Session, args: ProposeArgs) -> Done {
     let letter = session
         .call(WriteTermsLetter::new(&args.set, &args.who).lang(lang().as_str()))
         .await?;
@@ -412,6 +434,7 @@ async fn propose(session: &Session, args: ProposeArgs) -> Done {
         via: "letter",
         files: &files,
     })?;
+
     print(&plain_lines(&letter.text()))?;
     let company = session.call(ShowCompany::new(&args.who)).await?;
     if !company.who.is_confirmed() {
@@ -436,11 +459,11 @@ pub struct AgreementsArgs {
 async fn proposals(session: &Session, args: AgreementsArgs) -> Done {
     session
         .pages(ListProposals::new().who(args.peer), &args.page)
-        .show("terms-none", |one| {
+        .show("terms-none", |proposal| {
             row! {
-                "terms-column-proposal" => short_form(&one.proposal),
-                "column-at" => one.at,
-                "column-state" => msg!(one.standing(), peer = &one.who),
+                "terms-column-proposal" => short_form(&proposal.proposal),
+                "column-at" => proposal.at,
+                "column-state" => msg!(proposal.standing(), peer = &proposal.who),
             }
         })
         .await
@@ -449,17 +472,28 @@ async fn proposals(session: &Session, args: AgreementsArgs) -> Done {
 async fn agreements(session: &Session, args: AgreementsArgs) -> Done {
     session
         .pages(ListAgreements::new().who(args.peer), &args.page)
-        .show("terms-no-agreements", |one| {
-            let is_proposal = one.terms.starts_with(ProposalId::PREFIX);
-            row! {
-                "terms-column-agreement" => short_form(&one.agreement),
-                "column-peer" => one.who,
-                "column-agreement" => if is_proposal { short_form(&one.terms) } else { plain(&one.terms) },
-                "terms-column-signed" => one.since,
-                "column-until" => if one.ended { translate("terms-ended") } else { local_time(&one.until) },
-            }
-        })
+        .show("terms-no-agreements", agreement_row)
         .await
+}
+
+fn agreement_row(agreement: &AgreementJson) -> Row {
+    let terms = if agreement.terms.starts_with(ProposalId::PREFIX) {
+        short_form(&agreement.terms)
+    } else {
+        plain(&agreement.terms)
+    };
+    let until = if agreement.ended {
+        translate("terms-ended")
+    } else {
+        local_time(&agreement.until)
+    };
+    row! {
+        "terms-column-agreement" => short_form(&agreement.agreement),
+        "column-peer" => agreement.who,
+        "column-agreement" => terms,
+        "terms-column-signed" => agreement.since,
+        "column-until" => until,
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]

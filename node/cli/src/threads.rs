@@ -1,4 +1,4 @@
-//! The commands `message` and `messages`.
+//! The commands `message` and `messages`, which send and show the messages exchanged with a peer.
 
 use allod_api::{
     ListThreads, MessageJson, MutePeer, SendMessage, SettleThread, ShowThread, ThreadJson,
@@ -9,15 +9,17 @@ use allod_protocol::exchanges::threads::MessageState;
 use clap::{Args, Subcommand};
 
 use crate::terminal::{
-    Done, PagingArgs, Session,
+    Done, PagingArgs, Row, Session,
     forms::safe_text,
     notes::Notes,
     screen::{local_time, note_more, print, say, translate},
 };
 
 commands! {
-    Message(MessageArgs) => message, Notes::json::<MessageJson>().example("allod message Ana 'Your order is ready.'");
-    Messages(MessagesArgs) => messages, Notes::items::<ThreadJson>().or::<allod_api::Items<MessageJson>>("PEER");
+    Message(MessageArgs) => message,
+        Notes::json::<MessageJson>().example("allod message Ana 'Your order is ready.'");
+    Messages(MessagesArgs) => messages,
+        Notes::items::<ThreadJson>().or::<allod_api::Items<MessageJson>>("PEER");
 }
 
 #[derive(Args)]
@@ -29,12 +31,8 @@ pub struct MessageArgs {
 }
 
 async fn message(session: &Session, MessageArgs { peer, text }: MessageArgs) -> Done {
-    let id = match session
-        .answer(SendMessage::new(&peer, text))
-        .await?
-        .state
-        .known()
-    {
+    let sent = session.answer(SendMessage::new(&peer, text)).await?;
+    let id = match sent.state.known() {
         Some(MessageState::Delivered) => "threads-sent-delivered",
         Some(MessageState::Waiting) => "threads-sent-waiting",
         Some(MessageState::Kept) => "threads-sent-kept",
@@ -76,11 +74,9 @@ async fn messages(session: &Session, args: MessagesArgs) -> Done {
                 .await
         }
         (Some(Action::Unmute(Whose { peer })), _) => {
+            let request = UnmutePeer::new(&peer);
             session
-                .order(
-                    UnmutePeer::new(&peer),
-                    msg!("threads-unmuted", peer = &peer),
-                )
+                .order(request, msg!("threads-unmuted", peer = &peer))
                 .await
         }
         (Some(Action::Done(Whose { peer })), _) => {
@@ -90,15 +86,19 @@ async fn messages(session: &Session, args: MessagesArgs) -> Done {
         }
         (None, Some(peer)) => thread(session, &peer, &args.page).await,
         (None, None) => {
-            let row = |thread: &ThreadJson| {
-                let state = thread.standing().map(translate);
-                row!["column-peer" => thread.peer, "column-at" => thread.at, "column-state" => state]
-            };
             session
                 .pages(ListThreads::new(), &args.page)
-                .show("threads-none", row)
+                .show("threads-none", thread_row)
                 .await
         }
+    }
+}
+
+fn thread_row(thread: &ThreadJson) -> Row {
+    row! {
+        "column-peer" => thread.peer,
+        "column-at" => thread.at,
+        "column-state" => thread.standing().map(translate),
     }
 }
 

@@ -19,17 +19,20 @@ struct Server {
 }
 
 impl Direct {
-    /// Passes requests to `answer` until `stopping` says so. Later ones fail as not running.
+    /// Passes requests to `handler` until `stopping` becomes true. Later ones fail with
+    /// [`ClientError::NotRunning`].
     pub fn new(
         environment: &'static dyn Environment,
         stopping: watch::Receiver<bool>,
-        answer: impl Fn(Request) -> BoxFuture<'static, Response> + Send + Sync + 'static,
+        handler: impl Fn(Request) -> BoxFuture<'static, Response> + Send + Sync + 'static,
     ) -> Self {
         let server = Arc::new(Server {
             environment,
-            answer: Box::new(answer),
+            answer: Box::new(handler),
         });
         let direct = Self(Arc::downgrade(&server));
+
+        // This task holds the only strong reference.
         environment.spawn(Box::pin(async move {
             reached(stopping).await;
             drop(server);
@@ -46,6 +49,7 @@ impl Transport for Direct {
 
         let answer = (server.answer)(request);
         let (mut caller, response) = oneshot::channel();
+
         // In a task of its own, a handler runs beside its caller, and a panic breaks only this
         // request.
         server.environment.spawn(Box::pin(async move {
@@ -55,6 +59,7 @@ impl Transport for Direct {
                 () = caller.closed() => {}
             }
         }));
+
         Box::pin(async {
             response
                 .await

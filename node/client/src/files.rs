@@ -1,8 +1,7 @@
-//! Writes the export that holds everything: a ZIP file with the records as JSON, and then their
-//! originals.
+//! Writes a full export: a ZIP archive with the records as JSON, followed by their original files.
 //!
-//! It is written as it is read, so only a few pieces are in memory. The command line and the page
-//! both use it.
+//! The archive is streamed, so only a few chunks are in memory. The command line and the page both
+//! use it.
 
 use std::{
     collections::BTreeSet,
@@ -19,23 +18,29 @@ use data_encoding::BASE64;
 use tokio::{runtime::Handle, sync::mpsc};
 use zip::{ZipWriter, write::SimpleFileOptions};
 
-use crate::{Client, ClientError, broken, read};
+use crate::{Client, ClientError, Download, broken, read};
 
 /// The member with the records. It sorts before the originals, so an unpacked archive is imported
 /// in the same order.
 const RECORDS: &str = "allod.json";
 const PIECE_BYTES: usize = 64 * 1024;
+/// The number of records that one request fetches.
+const RECORDS_PER_PAGE: usize = 500;
 
 /// What an archive holds.
 #[derive(Default)]
 pub struct Counts {
+    /// The number of records.
     pub records: u64,
+    /// The number of original files.
     pub originals: u64,
 }
 
-/// A piece of an archive, or its end.
+/// A chunk of an archive, or its end.
 pub enum Piece {
+    /// The next bytes of the archive.
     Bytes(Vec<u8>),
+    /// The archive is complete.
     End(Counts),
 }
 
@@ -51,22 +56,29 @@ struct Records {
 }
 
 impl Archive {
-    /// Begins the archive of all records, or of one kind. A refusal comes here, before any byte.
+    /// Starts to write the archive of all records, or of one kind.
+    ///
+    /// # Errors
+    /// The node refuses the export. That is reported here, before any byte is written.
     pub async fn begin(client: &Client, kind: Option<&str>) -> Result<Self, ClientError> {
-        let request = ExportRecords::new().kind(kind).limit(500);
-        let first = fetch(client, &request).await?;
+        let request = ExportRecords::new().kind(kind).limit(RECORDS_PER_PAGE);
+        let first_page = fetch(client, &request).await?;
+
         let client = client.clone();
         let runtime = Handle::current();
-        let (pieces, archive) = mpsc::channel(2);
+        let (sender, receiver) = mpsc::channel(2);
         tokio::task::spawn_blocking(move || {
-            let out = BufWriter::with_capacity(PIECE_BYTES, Pieces(pieces.clone()));
-            let _ =
-                pieces.blocking_send(write(&client, &runtime, request, first, out).map(Piece::End));
+            let out = BufWriter::with_capacity(PIECE_BYTES, Pieces(sender.clone()));
+            let outcome = write(&client, &runtime, request, first_page, out);
+            let _ = sender.blocking_send(outcome.map(Piece::End));
         });
-        Ok(Self(archive))
+        Ok(Self(receiver))
     }
 
-    /// The next piece. An archive is whole only if [`Piece::End`] came.
+    /// Returns the next chunk. The archive is complete only after [`Piece::End`].
+    ///
+    /// # Errors
+    /// A request to the node fails, or the writer stops before the end.
     pub async fn next(&mut self) -> Result<Piece, ClientError> {
         self.0
             .recv()
@@ -79,14 +91,15 @@ impl Archive {
 #[must_use]
 pub fn original_of(record: &serde_json::Value) -> Option<&str> {
     let fingerprint = record["fields"][ORIGINAL]["value"].as_str()?;
-    may_name_file(&record["record"].as_str()?.parse::<RecordPath>().ok()?.kind)
-        .then_some(fingerprint)
+    let path: RecordPath = record["record"].as_str()?.parse().ok()?;
+    may_name_file(&path.kind).then_some(fingerprint)
 }
 
 async fn fetch(client: &Client, request: &ExportRecords) -> Result<Records, ClientError> {
     read(client.call(request.to_call().untyped()).await?)
 }
 
+/// Writes the whole archive, starting with the records of `page`. It blocks on each request.
 fn write(
     client: &Client,
     runtime: &Handle,
@@ -101,12 +114,12 @@ fn write(
         .unix_permissions(0o600);
     let options = options.last_modified_time(zip_time(&page.exported).unwrap_or_default());
     let mut zip = ZipWriter::new_stream(out);
-    let mut fingerprints = BTreeSet::new();
+
     zip.start_file(RECORDS, options.large_file(true))
         .map_err(broken)?;
     let json = BufWriter::with_capacity(PIECE_BYTES, &mut zip);
     let mut document = Document::begin(json, ExportFormat::Json, &page.exported).map_err(broken)?;
-
+    let mut fingerprints = BTreeSet::new();
     loop {
         for record in &page.items {
             document.add(record).map_err(broken)?;
@@ -121,26 +134,20 @@ fn write(
         records: document.end().map_err(broken)?.1,
         originals: 0,
     };
-    let mut taken = BTreeSet::new();
+    let mut taken_names = BTreeSet::new();
     for fingerprint in fingerprints {
-        let mut download = match runtime.block_on(client.download(DownloadFile::new(fingerprint))) {
+        let download = runtime.block_on(client.download(DownloadFile::new(fingerprint)));
+        let mut download = match download {
             // Its record came from an export without originals.
             Err(ClientError::Answered(error)) if error.code == Code::NotFound => continue,
             download => download?,
         };
-        let name = BASE64
-            .decode(
-                download
-                    .header(FILE_NAME_HEADER)
-                    .unwrap_or_default()
-                    .as_bytes(),
-            )
-            .map_err(broken)?;
-        let name = free_name(&safe_name(&String::from_utf8_lossy(&name)), &mut taken);
+
+        let name = free_name(&downloaded_name(&download)?, &mut taken_names);
         zip.start_file(format!("{ORIGINALS}/{name}"), options)
             .map_err(broken)?;
-        while let Some(piece) = runtime.block_on(download.next())? {
-            zip.write_all(&piece).map_err(broken)?;
+        while let Some(chunk) = runtime.block_on(download.next())? {
+            zip.write_all(&chunk).map_err(broken)?;
         }
         counts.originals += 1;
     }
@@ -149,30 +156,38 @@ fn write(
     Ok(counts)
 }
 
-/// A time in RFC 3339 as a ZIP file has it, which is without a zone.
+/// The name that the node gives a file, made safe for a disk.
+fn downloaded_name(download: &Download) -> Result<String, ClientError> {
+    let encoded = download.header(FILE_NAME_HEADER).unwrap_or_default();
+    let name = BASE64.decode(encoded.as_bytes()).map_err(broken)?;
+    Ok(safe_name(&String::from_utf8_lossy(&name)))
+}
+
+/// Converts a time in RFC 3339 to that of a ZIP file, which has no zone.
 fn zip_time(text: &str) -> Option<zip::DateTime> {
-    let two = |at: usize| text.get(at..at + 2)?.parse::<u8>().ok();
-    zip::DateTime::from_date_and_time(
-        text.get(..4)?.parse().ok()?,
-        two(5)?,
-        two(8)?,
-        two(11)?,
-        two(14)?,
-        0,
-    )
-    .ok()
+    let two_digits_at = |offset: usize| text.get(offset..offset + 2)?.parse::<u8>().ok();
+    let year = text.get(..4)?.parse().ok()?;
+    let month = two_digits_at(5)?;
+    let day = two_digits_at(8)?;
+    let hour = two_digits_at(11)?;
+    let minute = two_digits_at(14)?;
+    zip::DateTime::from_date_and_time(year, month, day, hour, minute, 0).ok()
 }
 
-/// Numbers a name that is taken. Some disks do not tell capitals from small letters.
+/// Adds `name` to `taken`, with a number if it is there already. Some file systems ignore case, so
+/// this does too.
 fn free_name(name: &str, taken: &mut BTreeSet<String>) -> String {
-    let (stem, ending) = name.rsplit_once('.').unwrap_or((name, ""));
-    let mut names = std::iter::once(name.to_owned())
-        .chain((2_u64..).map(|number| format!("{stem} ({number}).{ending}")));
-    names
-        .find(|name| taken.insert(name.to_lowercase()))
-        .unwrap_or_default()
+    let (stem, extension) = name.rsplit_once('.').unwrap_or((name, ""));
+    let mut candidate = name.to_owned();
+    let mut number = 1_u64;
+    while !taken.insert(candidate.to_lowercase()) {
+        number += 1;
+        candidate = format!("{stem} ({number}).{extension}");
+    }
+    candidate
 }
 
+/// Sends what is written to the [`Archive`], and blocks while its reader lags behind.
 struct Pieces(mpsc::Sender<Result<Piece, ClientError>>);
 
 impl Write for Pieces {

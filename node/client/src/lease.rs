@@ -19,10 +19,10 @@ use futures::StreamExt;
 pub async fn under(
     lease: &Lease,
     method: &Method,
-    answer: impl Future<Output = Response>,
+    handler: impl Future<Output = Response>,
 ) -> Result<Response, Failure> {
     if !lease.is_of_shard() {
-        return Ok(answer.await);
+        return Ok(handler.await);
     }
 
     lease.confirm()?;
@@ -30,12 +30,13 @@ pub async fn under(
         let response = tokio::select! {
             biased;
             refusal = lease.lapsed() => return Err(refusal),
-            response = answer => response,
+            response = handler => response,
         };
-        lease.confirm().map(|()| response)?
+        lease.confirm()?;
+        response
     } else {
         let _changing = lease.changing().await;
-        let response = answer.await;
+        let response = handler.await;
         let is_refused = response
             .extensions()
             .get::<Failure>()
@@ -49,11 +50,11 @@ pub async fn under(
         response
     };
 
-    Ok(if response.body().size_hint().exact().is_some() {
-        response
-    } else {
-        streamed(lease.clone(), response)
-    })
+    let is_stream = response.body().size_hint().exact().is_none();
+    if is_stream {
+        return Ok(streamed(lease.clone(), response));
+    }
+    Ok(response)
 }
 
 /// Whether this failure says that the node is without its lease.

@@ -1,4 +1,4 @@
-//! Files a company's answer: keeps each file, imports what can be read, and compares it with what
+//! Files a company's answer: stores each file, imports what can be read, and compares it with what
 //! was asked.
 //!
 //! The command line and the page both do this through the control API.
@@ -9,13 +9,11 @@ use std::{
 };
 
 use allod_api::{
-    AddLetterStep, AnswerContents, AnswerFile, DownloadFile, FILE_STOPPED, ImportFile, ListRecords,
-    Proceeding, ReadFields, Request, STORED_FILE_MAX_BYTES, StopCause, Text, UploadFile, safe_name,
+    AddLetterStep, AnswerContents, AnswerFile, DownloadFile, FILE_STOPPED, ImportFile,
+    ImportedJson, ListRecords, Proceeding, ReadFields, Request, STORED_FILE_MAX_BYTES, StopCause,
+    Text, UploadFile, safe_name,
 };
-use allod_formats::import::{
-    Member,
-    opening::{Inside, Opener},
-};
+use allod_formats::import::opening::{Inside, Opener};
 use allod_messages::letters::coverage::covered;
 use allod_platform::sandbox::{Allowance, Job, Limits, MIB, Parent, Stopped};
 use allod_protocol::{
@@ -43,26 +41,31 @@ const LIMITS: Limits = Limits {
     children: 2,
 };
 
+/// The sandboxed job that extracts the text of a file.
 pub static WORDS: Job = Job::new("words", LIMITS, send_words);
 
-/// Notes an answer with its files, and those of its reply. Nothing is imported unless the step
-/// itself is allowed.
+/// Records an answer with its files, and those of its reply. Each file is a name with its bytes.
+/// Returns the JSON of the request after this step.
+///
+/// # Errors
+/// The node refuses the step, in which case nothing is imported, or a later request fails.
 pub async fn file(
     client: &Client,
     proceeding: &Proceeding,
     mut step: AddLetterStep,
     mut files: Vec<(String, Bytes)>,
 ) -> Result<Value, ClientError> {
+    // A dry run shows whether the step is allowed at all.
     step.id.clone_from(&proceeding.request);
     step.dry_run = true;
     step.found.files = vec![AnswerFile::default(); files.len()];
     client.call(step.to_call().untyped()).await?;
-    for (name, record) in proceeding
-        .reply(&step.reply)
-        .iter()
-        .flat_map(|reply| reply.files.iter().zip(&reply.kept))
-    {
-        files.push((name.clone(), kept(client, record).await?.1.into()));
+
+    if let Some(reply) = proceeding.reply(&step.reply) {
+        for (name, record) in reply.files.iter().zip(&reply.kept) {
+            let (_, bytes) = kept(client, record).await?;
+            files.push((name.clone(), bytes.into()));
+        }
     }
 
     let mut filing = Filing {
@@ -73,21 +76,8 @@ pub async fn file(
         would_leave: false,
         stopped: None,
     };
-
     for (name, bytes) in files {
-        let kept = keep(client, &name, &bytes).await?;
-        let before = filing.found.records;
-        filing.open(&name, bytes).await?;
-        let would_leave = std::mem::take(&mut filing.would_leave);
-        let stopped = StopCause::deserialize(json!(filing.stopped.take())).ok();
-        let records = filing.found.records - before;
-        filing.found.files.push(AnswerFile {
-            name,
-            kept,
-            records,
-            would_leave,
-            stopped,
-        });
+        filing.add_file(name, bytes).await?;
     }
 
     let mut found = filing.found;
@@ -106,6 +96,7 @@ pub async fn file(
         .await
 }
 
+/// Collects what the files of one answer contain.
 struct Filing<'f> {
     client: &'f Client,
     proceeding: &'f Proceeding,
@@ -114,37 +105,49 @@ struct Filing<'f> {
     found: AnswerContents,
     /// Whether records of the current file were left out because a grant would have disclosed them.
     would_leave: bool,
-    /// Why the current file, or one inside it, was given up.
+    /// Why the sandbox stopped reading the current file, or one inside it.
     stopped: Option<Stopped>,
 }
 
 impl Filing<'_> {
+    /// Stores and reads one file, and adds it to the files that were found.
+    async fn add_file(&mut self, name: String, bytes: Bytes) -> Result<(), ClientError> {
+        let record = keep(self.client, &name, &bytes).await?;
+        let records_before = self.found.records;
+        self.open(&name, bytes).await?;
+
+        // The sandbox and the API have the same words for the cause.
+        let stopped = StopCause::deserialize(json!(self.stopped.take())).ok();
+        self.found.files.push(AnswerFile {
+            name,
+            kept: record,
+            records: self.found.records - records_before,
+            would_leave: std::mem::take(&mut self.would_leave),
+            stopped,
+        });
+        Ok(())
+    }
+
     /// Reads a file, or each file of an archive.
     async fn open(&mut self, name: &str, bytes: Bytes) -> Result<(), ClientError> {
         let own_name = name.to_owned();
         let file = Cursor::new(bytes.clone());
         let size_bytes = bytes.len() as u64;
-        let mut members = match self
-            .wait(move || Opener::default().open(&own_name, file, Some(size_bytes), 0))
-            .await
-        {
+        let open = move || Opener::default().open(&own_name, file, Some(size_bytes), 0);
+        let mut members = match self.wait(open).await {
             Some(Inside::Archive(members)) => members,
             Some(_) => return self.read(name, bytes).await,
             None => return Ok(()),
         };
 
+        // The iterator blocks, so it travels to the blocking thread and back for each member.
         while let Some((Some(member), rest)) = self
             .wait(move || Ok((members.next().transpose()?, members)))
             .await
         {
             members = rest;
-            if let Member {
-                name,
-                content: Ok(bytes),
-                ..
-            } = member
-            {
-                self.read(&name, bytes.into()).await?;
+            if let Ok(bytes) = member.content {
+                self.read(&member.name, bytes.into()).await?;
             }
         }
         Ok(())
@@ -161,6 +164,7 @@ impl Filing<'_> {
         outcome.inspect_err(|why| self.stopped = Some(*why)).ok()
     }
 
+    /// Searches one file for answers to the questions of the request, and imports its records.
     async fn read(&mut self, name: &str, bytes: Bytes) -> Result<(), ClientError> {
         // Its record would describe the file, and be taken for what the company holds about the
         // person.
@@ -168,76 +172,89 @@ impl Filing<'_> {
             return Ok(());
         }
 
+        self.search_text(&bytes).await;
+        let Some(imported) = self.import_records(name, bytes).await? else {
+            return Ok(());
+        };
+
+        self.import = imported.import.or(self.import.take());
+        self.found.records += imported.records;
+        if let Some(first) = imported.brought.first() {
+            self.add_field_names(&first.record).await?;
+        }
+        Ok(())
+    }
+
+    /// Notes which questions of the request the beginning of this file deals with.
+    async fn search_text(&mut self, bytes: &Bytes) {
         let start = bytes.slice(..bytes.len().min(SEARCHED_BYTES));
-        let searched = move || {
+        let extract = move || {
             WORDS
                 .run(&(), Cursor::new(&start), Some(start.len() as u64))?
                 .bytes(4 * SEARCHED_BYTES)
         };
-        let words = self.wait(searched).await.unwrap_or_default();
-        self.found
-            .covers
-            .extend(covered(self.proceeding, &String::from_utf8_lossy(&words)));
-        let who = &self.proceeding.who;
-        let import = ImportFile::new()
+        let text = self.wait(extract).await.unwrap_or_default();
+
+        let questions = covered(self.proceeding, &String::from_utf8_lossy(&text));
+        self.found.covers.extend(questions);
+    }
+
+    /// Imports a file. Returns `None` if the node can't read records from it.
+    async fn import_records(
+        &mut self,
+        name: &str,
+        bytes: Bytes,
+    ) -> Result<Option<ImportedJson>, ClientError> {
+        let company = &self.proceeding.who;
+        let request = ImportFile::new()
             .name(name)
-            .from(who)
+            .from(company)
             .import(self.import.as_deref());
-        let mut imported = self
+        let mut outcome = self
             .client
-            .upload(&import, Body::whole(bytes.clone()))
+            .upload(&request, Body::whole(bytes.clone()))
             .await;
 
-        // A table that only might be payments is kept as the company's own rows, which count in no
-        // sum.
-        let is_open = |id: &str| id == "node-import-needs-kind" || id == "node-import-unsure";
-        if matches!(&imported, Err(ClientError::Answered(error)) if is_open(&error.id)) {
-            imported = self
-                .client
-                .upload(import.kind(kind(who, name)), Body::whole(bytes.clone()))
-                .await;
+        // A table that only might be payments is stored as the company's own rows, which count in
+        // no sum.
+        let is_ambiguous = |id: &str| id == "node-import-needs-kind" || id == "node-import-unsure";
+        if matches!(&outcome, Err(ClientError::Answered(error)) if is_ambiguous(&error.id)) {
+            let request = request.kind(kind(company, name));
+            outcome = self.client.upload(request, Body::whole(bytes)).await;
         }
 
-        let imported = match imported {
-            // A letter or a picture is an answer too. The person is told that no record came of it.
+        match outcome {
+            // A letter or a picture is an answer too. The person learns that no record came of it.
             Err(ClientError::Answered(error)) if error.code == Code::Invalid => {
                 self.would_leave |= error.id == "node-import-would-leave";
                 if error.id == FILE_STOPPED {
-                    self.stopped = error
-                        .facts
-                        .get("cause")
-                        .and_then(|cause| Stopped::deserialize(cause).ok());
+                    let cause = error.facts.get("cause");
+                    self.stopped = cause.and_then(|cause| Stopped::deserialize(cause).ok());
                 }
-                return Ok(());
+                Ok(None)
             }
-            other => other?,
-        };
-        self.import = imported.import.or(self.import.take());
-        self.found.records += imported.records;
+            outcome => outcome.map(Some),
+        }
+    }
 
-        if let Some(first) = imported.brought.first() {
-            let listed = self
-                .client
-                .call(ListRecords::new().prefix(&first.record))
-                .await?;
-            let names = listed
-                .items
-                .iter()
-                .flat_map(|record| &record.fields)
-                .filter(|name| *name != "id");
-            self.found
-                .things
-                .extend(names.map(|name| name.replace(['_', '.'], " ")));
+    /// Notes the names of the fields that this imported record has.
+    async fn add_field_names(&mut self, record: &str) -> Result<(), ClientError> {
+        let listing = self.client.call(ListRecords::new().prefix(record)).await?;
+        for name in listing.items.iter().flat_map(|record| &record.fields) {
+            if name != "id" {
+                self.found.things.push(name.replace(['_', '.'], " "));
+            }
         }
         Ok(())
     }
 }
 
-/// Why a file was given up, as the sandbox names it.
+/// Why reading a file was stopped, in the sandbox's own type.
 pub fn stopped(file: &AnswerFile) -> Option<Stopped> {
     Stopped::deserialize(json!(file.stopped)).ok()
 }
 
+/// Runs in the child process: reads a file from the parent, and sends its text back.
 fn send_words(parent: &Parent) -> io::Result<()> {
     parent.send(words(&parent.whole_file()?).as_bytes())
 }
@@ -255,78 +272,78 @@ fn words(start: &[u8]) -> String {
 
 /// A kind for a table that no reader knows. Each company's file gets its own, so that rows with the
 /// same id stay apart.
-fn kind(who: &str, name: &str) -> String {
-    let slug = |text: &str| {
-        let ascii = text
-            .nfd()
-            .filter(char::is_ascii)
-            .take(26)
-            .collect::<String>()
-            .to_lowercase();
-        ascii.replace(|letter: char| !letter.is_ascii_alphanumeric(), "_")
-    };
-    format!(
-        "from_{}_{}",
-        slug(who),
-        slug(
-            &Path::new(name)
-                .file_stem()
-                .unwrap_or_default()
-                .to_string_lossy()
-        )
-    )
+fn kind(company: &str, file_name: &str) -> String {
+    let stem = Path::new(file_name).file_stem().unwrap_or_default();
+    format!("from_{}_{}", slug(company), slug(&stem.to_string_lossy()))
 }
 
-/// Stores a file as it came, and returns its record. One that is too large is imported, but not
-/// kept.
+/// The beginning of a text, in lower-case ASCII letters, digits and underscores.
+fn slug(text: &str) -> String {
+    let ascii: String = text.nfd().filter(char::is_ascii).take(26).collect();
+    ascii
+        .to_lowercase()
+        .replace(|letter: char| !letter.is_ascii_alphanumeric(), "_")
+}
+
+/// Stores a file as it came, and returns its record. One that is too large is not stored, and has
+/// an empty record.
 async fn keep(client: &Client, name: &str, bytes: &Bytes) -> Result<String, ClientError> {
     if bytes.len() > STORED_FILE_MAX_BYTES {
         return Ok(String::new());
     }
-    Ok(client
-        .upload(UploadFile::new(safe_name(name)), Body::whole(bytes.clone()))
-        .await?
-        .record)
+
+    let request = UploadFile::new(safe_name(name));
+    let stored = client.upload(request, Body::whole(bytes.clone())).await?;
+    Ok(stored.record)
 }
 
-/// The bytes of a stored file.
+/// Downloads the stored file that has this fingerprint.
+///
+/// # Errors
+/// The node has no such file, or the download breaks off.
 pub async fn original(client: &Client, fingerprint: &str) -> Result<Vec<u8>, ClientError> {
     let mut download = client.download(DownloadFile::new(fingerprint)).await?;
     let mut bytes = Vec::new();
-    while let Some(piece) = download.next().await? {
-        bytes.extend_from_slice(&piece);
+    while let Some(chunk) = download.next().await? {
+        bytes.extend_from_slice(&chunk);
     }
     Ok(bytes)
 }
 
-/// The name and the bytes of a file that was kept.
+/// Downloads the file that a record of an answer names, and returns its name and its bytes.
+///
+/// # Errors
+/// The node has no such record or file, or the download breaks off.
 pub async fn kept(client: &Client, record: &str) -> Result<(String, Vec<u8>), ClientError> {
     let fields = client.call(ReadFields::new([record])).await?;
-    let text = |name: &str| {
+    let text_of = |name: &str| {
         let field = fields
             .items
             .iter()
             .find(|field| field.path.rsplit('/').next() == Some(name));
         field.map(|field| field.value.as_text())
     };
-    let mut bytes = Vec::new();
 
-    if let Some(fingerprint) = text(files::ORIGINAL) {
-        bytes = original(client, fingerprint).await?;
-    } else {
-        // An earlier release kept the file in the record itself.
-        let mut parts: Vec<_> = fields
-            .items
-            .iter()
-            .filter(|field| field.r#type == Type::Bytes)
-            .collect();
-        parts.sort_by_key(|part| &part.path);
-        bytes.extend(
-            parts
-                .iter()
-                .flat_map(|part| BASE64.decode(part.value.as_text().as_bytes()))
-                .flatten(),
-        );
+    let bytes = match text_of(files::ORIGINAL) {
+        Some(fingerprint) => original(client, fingerprint).await?,
+        None => join_inline_parts(&fields.items),
+    };
+    Ok((safe_name(text_of("name").unwrap_or_default()), bytes))
+}
+
+/// Joins the parts of a file that an earlier release stored in the record itself.
+fn join_inline_parts(fields: &[allod_api::FieldJson]) -> Vec<u8> {
+    let mut parts: Vec<_> = fields
+        .iter()
+        .filter(|field| field.r#type == Type::Bytes)
+        .collect();
+    parts.sort_by_key(|part| &part.path);
+
+    let mut bytes = Vec::new();
+    for part in parts {
+        if let Ok(decoded) = BASE64.decode(part.value.as_text().as_bytes()) {
+            bytes.extend(decoded);
+        }
     }
-    Ok((safe_name(text("name").unwrap_or_default()), bytes))
+    bytes
 }

@@ -1,11 +1,30 @@
 //! The client of the control API, which sends HTTP requests with JSON through a [`Transport`].
 //!
-//! The command line uses the home's Unix socket, and the page calls its node through [`Direct`].
-//! Every request has a timeout. A stream (`/v1/watch`) times out only if the node's keep-alives
-//! stop.
+//! [`Client::call`] takes any operation of [`allod_api`], and returns its typed answer or a
+//! [`ClientError`]. The command line uses the home's Unix socket, and the page calls its node
+//! through [`Direct`]. Every request has a timeout. A stream ([`Events`], [`Download`]) times out
+//! only if the node falls silent.
+//!
+//! ```
+//! use allod_api::ListGrants;
+//! use allod_client::{Client, ClientError};
+//!
+//! let home = tempfile::tempdir()?;
+//! let client = Client::new(home.path());
+//!
+//! let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+//! match runtime.block_on(client.call(ListGrants::new().peer("bakery"))) {
+//!     Ok(grants) => println!("{} grants", grants.items.len()),
+//!     // No node runs in this empty home.
+//!     Err(error) => assert!(matches!(error, ClientError::NotRunning)),
+//! }
+//! # Ok::<(), std::io::Error>(())
+//! ```
 //!
 //! The modules have what the page and the command line both do around a request, such as reading
 //! the files to import.
+
+#![deny(missing_docs)]
 
 mod direct;
 #[cfg(not(target_arch = "wasm32"))]
@@ -111,7 +130,9 @@ impl From<Failure> for ClientError {
 
 /// The body of a request.
 pub enum Body {
+    /// No body.
     None,
+    /// A JSON document.
     Json(Value),
     /// A file, streamed.
     Raw(UnsyncBoxBody<Bytes, io::Error>),
@@ -181,6 +202,7 @@ impl Client {
         self.transport.get_or_init(|| Box::new(transport));
     }
 
+    /// The timers and tasks that this client uses.
     #[must_use]
     pub fn environment(&self) -> &'static dyn Environment {
         self.environment
@@ -214,12 +236,15 @@ impl Client {
         Self { login, ..self }
     }
 
-    /// Sends a request, and reads its answer.
+    /// Sends a request, and parses its answer.
+    ///
+    /// # Errors
+    /// See [`ClientError`]. The timeout is [`ANSWER_DEADLINE`].
     pub fn call<R: Typed>(&self, request: R) -> Pending<'_, R::Answer> {
         self.call_within(request, ANSWER_DEADLINE)
     }
 
-    /// The same with another timeout.
+    /// Like [`Client::call`], with another timeout.
     pub fn call_within<R: Typed>(&self, request: R, deadline: Duration) -> Pending<'_, R::Answer> {
         let Call {
             method, url, body, ..
@@ -227,13 +252,15 @@ impl Client {
         self.exchange(method, url, body.map_or(Body::None, Body::Json), deadline)
     }
 
-    /// Sends a request whose body is a file.
+    /// Like [`Client::call`], for a request whose body is a file. The timeout is
+    /// [`IMPORT_DEADLINE`].
     pub fn upload<R: Typed>(&self, request: R, file: Body) -> Pending<'_, R::Answer> {
         let Call { method, url, .. } = request.to_call();
         self.exchange(method, url, file, IMPORT_DEADLINE)
     }
 
-    /// Sends any request, such as one that is passed on. An empty answer is `null`.
+    /// Sends any request, such as one that is forwarded to another shard. An empty answer is
+    /// `null`.
     pub fn exchange<A: DeserializeOwned>(
         &self,
         method: &str,
@@ -245,6 +272,7 @@ impl Client {
         Box::pin(async { serde_json::from_slice(&answer.await?).map_err(broken) })
     }
 
+    /// Sends a request, and reads the whole body of its answer before the deadline.
     fn answer(
         &self,
         builder: Builder,
@@ -261,23 +289,27 @@ impl Client {
         })
     }
 
-    /// Opens the stream of events. It resumes after the event `last`, if the node still has that. A
-    /// large import may send `missed` instead of an event for each field.
-    pub async fn watch(&self, last: Option<&str>) -> Result<Events, ClientError> {
-        self.events(&Watch::new().coarse(true).to_call().url, last)
+    /// Opens the stream of events. It resumes after the event with the id `last_id`, if the node
+    /// still has that. A large import may send `missed` instead of an event for each field.
+    ///
+    /// # Errors
+    /// The node does not open the stream within five seconds, or refuses to.
+    pub async fn watch(&self, last_id: Option<&str>) -> Result<Events, ClientError> {
+        self.events(&Watch::new().coarse(true).to_call().url, last_id)
             .await
     }
 
-    /// Opens the stream of events, with one for each field of any import.
+    /// Like [`Client::watch`], from now on and with an event for each field of any import.
     pub async fn watch_all(&self) -> Result<Events, ClientError> {
         self.events(&Watch::new().to_call().url, None).await
     }
 
-    async fn events(&self, url: &Url, last: Option<&str>) -> Result<Events, ClientError> {
-        let builder = Request::builder().header(ACCEPT, "text/event-stream");
-        let builder = last
-            .iter()
-            .fold(builder, |builder, id| builder.header("last-event-id", *id));
+    async fn events(&self, url: &Url, last_id: Option<&str>) -> Result<Events, ClientError> {
+        let mut builder = Request::builder().header(ACCEPT, "text/event-stream");
+        if let Some(id) = last_id {
+            builder = builder.header("last-event-id", id);
+        }
+
         let body = self.stream(builder, url, CONNECT_DEADLINE).await?;
         Ok(Events {
             body,
@@ -287,6 +319,9 @@ impl Client {
     }
 
     /// Begins to download a file from the node.
+    ///
+    /// # Errors
+    /// The node refuses the request, or does not begin to answer within an hour.
     pub async fn download(
         &self,
         request: impl allod_api::Request<Answer = Raw>,
@@ -299,6 +334,7 @@ impl Client {
         .await
     }
 
+    /// Sends a request, and waits for its headers until the deadline.
     async fn stream(
         &self,
         builder: Builder,
@@ -342,6 +378,7 @@ impl Client {
             }
             Body::Raw(body) => axum::body::Body::new(body),
         };
+
         let transport = self.transport.get().ok_or(ClientError::NotRunning)?;
         let response = transport.send(builder.body(body).map_err(broken)?).await?;
         let status = response.status();
@@ -351,14 +388,17 @@ impl Client {
         }
 
         let refusal = serde_json::from_slice::<ErrorJson>(&json_text(response).await?);
-        Err(refusal.map_or_else(
-            |_| broken(status),
-            |refusal| ClientError::Answered(Box::new(refusal.error)),
-        ))
+        match refusal {
+            Ok(refusal) => Err(ClientError::Answered(Box::new(refusal.error))),
+            Err(_) => Err(broken(status)),
+        }
     }
 }
 
-/// Reads an answer into the route's type. An answer that does not fit is [`ClientError::Broken`].
+/// Parses an untyped answer into the type of its operation.
+///
+/// # Errors
+/// [`ClientError::Broken`] if the answer does not fit that type.
 pub fn read<T: DeserializeOwned>(answer: Value) -> Result<T, ClientError> {
     // Answers are always parsed from bytes, so that each type is compiled for one deserialiser.
     serde_json::from_slice(answer.to_string().as_bytes()).map_err(broken)
@@ -401,6 +441,9 @@ impl Download {
     }
 
     /// Returns the next chunk, or `None` once the file is complete.
+    ///
+    /// # Errors
+    /// The connection breaks, or nothing arrives for a minute.
     pub async fn next(&mut self) -> Result<Option<Bytes>, ClientError> {
         loop {
             let frame = self
@@ -410,8 +453,8 @@ impl Download {
             let Some(frame) = frame.ok_or(ClientError::Silent(STREAM_SILENCE))? else {
                 return Ok(None);
             };
-            if let Ok(piece) = frame.map_err(broken)?.into_data() {
-                return Ok(Some(piece));
+            if let Ok(chunk) = frame.map_err(broken)?.into_data() {
+                return Ok(Some(chunk));
             }
         }
     }
@@ -420,7 +463,9 @@ impl Download {
 /// One event of a stream.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Event {
+    /// The id after which [`Client::watch`] can resume.
     pub id: Option<String>,
+    /// A JSON object, as `GET /v1/watch` describes it.
     pub data: String,
 }
 
@@ -437,13 +482,16 @@ impl Events {
         self.ready.clear();
     }
 
-    /// Returns the next event, or `None` once the stream has ended.
+    /// Returns the next event, or `None` once the stream has ended or broken off.
+    ///
+    /// # Errors
+    /// Nothing arrives for a minute, or a line is longer than 1 MiB.
     pub async fn next(&mut self) -> Result<Option<Event>, ClientError> {
         while self.ready.is_empty() {
             match self.body.next().await {
                 Ok(Some(bytes)) => self.lines.take(&bytes, &mut self.ready)?,
                 Ok(None) | Err(ClientError::Broken(_)) => break,
-                Err(silent) => return Err(silent),
+                Err(error) => return Err(error),
             }
         }
         Ok(self.ready.pop_front())
@@ -460,43 +508,46 @@ struct Lines {
 }
 
 impl Lines {
+    /// Parses the next bytes of the stream, and adds the events that they complete to `ready`.
     fn take(&mut self, bytes: &[u8], ready: &mut VecDeque<Event>) -> Result<(), ClientError> {
-        for byte in bytes {
-            if *byte != b'\n' {
-                if self.line.len() >= LINE_MAX_BYTES {
-                    return Err(broken("an event without end"));
-                }
-                self.line.push(*byte);
-                continue;
-            }
-
-            let line = String::from_utf8_lossy(&std::mem::take(&mut self.line))
-                .trim_end_matches('\r')
-                .to_owned();
-            let (field, value) = line.split_once(':').unwrap_or((line.as_str(), ""));
-            let value = value.strip_prefix(' ').unwrap_or(value);
-            match field {
-                "" if line.is_empty() => {
-                    if let Some(data) = self.data.take() {
-                        ready.push_back(Event {
-                            id: self.id.clone(),
-                            data,
-                        });
-                    }
-                }
-                "id" => self.id = Some(value.to_owned()),
-                "data" => {
-                    self.data = Some(
-                        self.data
-                            .take()
-                            .map_or_else(String::new, |data| data + "\n")
-                            + value,
-                    )
-                }
-                _ => {}
+        for &byte in bytes {
+            if byte == b'\n' {
+                let line = std::mem::take(&mut self.line);
+                let line = String::from_utf8_lossy(&line);
+                ready.extend(self.parse_line(line.trim_end_matches('\r')));
+            } else if self.line.len() < LINE_MAX_BYTES {
+                self.line.push(byte);
+            } else {
+                return Err(broken("an event without end"));
             }
         }
         Ok(())
+    }
+
+    /// Parses one line. Returns the event that it ends, if any.
+    fn parse_line(&mut self, line: &str) -> Option<Event> {
+        if line.is_empty() {
+            let data = self.data.take()?;
+            return Some(Event {
+                id: self.id.clone(),
+                data,
+            });
+        }
+
+        let (field, value) = line.split_once(':').unwrap_or((line, ""));
+        let value = value.strip_prefix(' ').unwrap_or(value);
+        match field {
+            "id" => self.id = Some(value.to_owned()),
+            "data" => match &mut self.data {
+                Some(data) => {
+                    data.push('\n');
+                    data.push_str(value);
+                }
+                None => self.data = Some(value.to_owned()),
+            },
+            _ => {}
+        }
+        None
     }
 }
 

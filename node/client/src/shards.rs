@@ -20,6 +20,7 @@ pub const MISSING: &str = "allod-missing";
 pub struct Missing(Arc<Mutex<BTreeSet<u8>>>);
 
 impl Missing {
+    /// Records that an answer has left this shard out.
     pub fn add(&self, shard: u8) {
         locked(&self.0).insert(shard);
     }
@@ -30,20 +31,21 @@ impl Missing {
         locked(&self.0).iter().copied().collect()
     }
 
-    /// The same, for a caller that reports them itself. They are then forgotten.
+    /// Returns their numbers and clears them, for a caller that reports them itself.
     #[must_use]
     pub fn take(&self) -> Vec<u8> {
         std::mem::take(&mut *locked(&self.0)).into_iter().collect()
     }
 }
 
-/// Shards' numbers as a header or a sentence has them: `1, 3`.
+/// Formats the numbers of shards for a header or a sentence: `1, 3`.
 #[must_use]
 pub fn listed(shards: &[u8]) -> String {
-    Vec::from_iter(shards.iter().map(u8::to_string)).join(", ")
+    let numbers: Vec<String> = shards.iter().map(u8::to_string).collect();
+    numbers.join(", ")
 }
 
-/// The shard that a client keeps to, if any, and those that its answers have left out.
+/// The shard that a client is pinned to, if any, and those that its answers have left out.
 #[derive(Clone, Default)]
 pub struct Scope {
     shard: OnceLock<u8>,
@@ -51,24 +53,25 @@ pub struct Scope {
 }
 
 impl Scope {
+    /// Adds the header that names the pinned shard, if there is one.
     pub fn name_in(&self, request: Builder) -> Builder {
-        self.shard
-            .get()
-            .into_iter()
-            .fold(request, |request, shard| {
-                request.header(SHARD, u16::from(*shard))
-            })
+        match self.shard.get() {
+            Some(shard) => request.header(SHARD, u16::from(*shard)),
+            None => request,
+        }
     }
 
-    pub fn note(&self, answer: &HeaderMap) {
-        let listed = answer
+    /// Records the shards that the headers of an answer list as missing.
+    pub fn note(&self, headers: &HeaderMap) {
+        let header = headers
             .get(MISSING)
             .and_then(|value| value.to_str().ok())
             .unwrap_or_default();
-        listed
-            .split(", ")
-            .filter_map(|shard| shard.parse().ok())
-            .for_each(|shard| self.missing.add(shard));
+        for number in header.split(", ") {
+            if let Ok(shard) = number.parse() {
+                self.missing.add(shard);
+            }
+        }
     }
 }
 

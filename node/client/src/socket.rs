@@ -40,19 +40,17 @@ struct Socket(PathBuf);
 impl Transport for Socket {
     fn send(&self, request: Request) -> Pending<'_, Response> {
         Box::pin(async {
-            let (mut sender, connection) = http1::handshake(TokioIo::new(open(&self.0).await?))
-                .await
-                .map_err(broken)?;
+            let stream = TokioIo::new(open(&self.0).await?);
+            let (mut sender, connection) = http1::handshake(stream).await.map_err(broken)?;
             tokio::spawn(connection);
-            Ok(sender
-                .send_request(request)
-                .await
-                .map_err(broken)?
-                .map(Body::new))
+
+            let response = sender.send_request(request).await.map_err(broken)?;
+            Ok(response.map(Body::new))
         })
     }
 }
 
+/// Connects before the deadline, and tells a node that does not run from other errors.
 async fn open(socket: &Path) -> Result<local_socket::Stream, ClientError> {
     timeout(CONNECT_DEADLINE, connect(socket))
         .await

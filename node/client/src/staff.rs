@@ -1,4 +1,5 @@
-//! What the port for employees and the page behind it tell each other about a request.
+//! The extensions that the port for employees and the page behind it attach to requests and
+//! responses.
 
 use std::{net::IpAddr, sync::Arc};
 

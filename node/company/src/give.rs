@@ -9,7 +9,8 @@ use allod_app::{
         input::{field_path, read_purpose, record_path},
     },
 };
-use allod_core::{failure::NodeRefusal, finance::row::compact};
+use allod_core::failure::NodeRefusal;
+use allod_finance::row::compact;
 use allod_formats::{
     invoice::{Invoice, InvoiceError},
     json,

@@ -3,7 +3,7 @@
 use allod_api::{AddRecipient, ListRecipients, RemoveRecipient};
 use allod_app::server::{
     Routes,
-    input::{read_purpose, selectors},
+    input::{require_purpose, selectors},
 };
 use allod_protocol::{sharing::recipients::OurRecipients, step::command::Recipient};
 
@@ -18,7 +18,7 @@ pub fn routes() -> Routes {
                                  purpose,
                                  gets,
                              }| Ok(OurRecipients::Add(
-                read_purpose(&purpose)?,
+                require_purpose(&purpose)?,
                 Recipient::new(
                     name.trim().to_owned(),
                     site.trim().to_ascii_lowercase(),

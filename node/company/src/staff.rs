@@ -20,7 +20,7 @@ use allod_core::{computer::blocking, passphrase};
 use allod_crypto::{ct_eq, hash_password};
 use allod_protocol::{
     model::refusal::{Code, Refusal},
-    sharing::staff::{self, FindLogin, PasswordHash, ProxySecret, Role},
+    sharing::staff::{self, FindLogin, PasswordHash, ProxySecret},
     step::command::ReadAudit,
 };
 use rand_core::Rng;
@@ -70,8 +70,9 @@ async fn list_staff(api: Api, _: ListStaff) -> Reply<Items<LoginJson>> {
 }
 
 async fn add_login(api: Api, AddLogin { name, role }: AddLogin) -> Reply<AddedLoginJson> {
-    let role =
-        Role::parse(&role).ok_or_else(|| bad_parameter("role", "is not owner, serve or view"))?;
+    let role = role
+        .known()
+        .ok_or_else(|| bad_parameter("role", "is not owner, serve or view"))?;
     let password = passphrase::suggestion();
     let mut salt = [0; 32];
     allod_platform::rng().fill_bytes(&mut salt);

@@ -7,6 +7,7 @@ use std::{
 
 use allod_protocol::sharing::agent::AgentId;
 
+/// The file name of the socket in an assistant's folder.
 pub const SOCKET: &str = "mcp.sock";
 
 /// Where an assistant's socket is.
@@ -14,7 +15,7 @@ pub fn socket_path(home: &Path, id: AgentId) -> PathBuf {
     home.join(id.short()).join(SOCKET)
 }
 
-/// The assistants' folders in a home.
+/// Lists the assistants' folders in a home. There are none if the home cannot be read.
 pub fn folders(home: &Path) -> impl Iterator<Item = PathBuf> {
     let entries = fs::read_dir(home).into_iter().flatten().flatten();
     entries

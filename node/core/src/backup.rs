@@ -1,8 +1,8 @@
 //! Reads and writes the content of a backup as a stream, since it may be larger than memory.
 //!
 //! ```text
-//! content = version:u32 ‖ at:u64 ‖ node ‖ name ‖ kind:u8 ‖ carry:u8 ‖ records:u64 ‖ peers:u64 ‖ listen ‖ announce
-//!           ‖ gateway ‖ length:u32 ‖ vault ‖ row × n ‖ 0:u8 ‖ n:u64
+//! content = version:u32 ‖ at:u64 ‖ node ‖ name ‖ kind:u8 ‖ carry:u8 ‖ records:u64 ‖ peers:u64
+//!           ‖ listen ‖ announce ‖ gateway ‖ length:u32 ‖ vault ‖ row × n ‖ 0:u8 ‖ n:u64
 //! row     = 1:u8 ‖ length:u8 ‖ key ‖ length:u32 ‖ value
 //! ```
 //!
@@ -32,13 +32,14 @@ use crate::{
     limits::{BACKUP_PAGE_ROWS, CONFIG_MAX_BYTES, RESERVED_TABLE, VAULT_MAX_BYTES},
 };
 
-/// Where a person's computer listens at first, also if it is restored from a phone's backup: only
-/// on this machine.
+/// The listen addresses of a person's new computer, also if it is restored from a phone's backup.
+/// They accept connections from this machine only.
 pub const LISTEN_HERE: [&str; 2] = ["/ip4/127.0.0.1/udp/0/quic-v1", "/ip4/127.0.0.1/tcp/0"];
 /// The longest value in a backup, which is the store's own limit (64 Ki slices of 4 KiB).
 const BACKUP_VALUE_MAX_BYTES: usize = 256 * 1024 * 1024;
-/// The tags of a row and of the final count.
+/// The tag that precedes each row.
 const ROW: u8 = 1;
+/// The tag that precedes the final row count.
 const END: u8 = 0;
 /// The content version.
 const VERSION: u32 = 5;
@@ -70,23 +71,19 @@ pub struct About {
 }
 
 impl About {
-    /// That of a node with the settings of a person's new computer, before its time and counts are
-    /// known.
+    /// Creates metadata with the settings of a person's new computer. The caller fills in the time
+    /// and the counts.
     #[must_use]
     pub fn new(node: String, name: String, kind: KindWord) -> Self {
-        let at = Timestamp::default();
-        let listen = LISTEN_HERE.map(str::to_owned).to_vec();
-        let announce = Vec::new();
-        let gateway = String::new();
         Self {
-            at,
+            at: Timestamp::default(),
             node,
             name,
             kind,
             carry: None,
-            listen,
-            announce,
-            gateway,
+            listen: LISTEN_HERE.map(str::to_owned).to_vec(),
+            announce: Vec::new(),
+            gateway: String::new(),
             records: 0,
             peers: 0,
         }
@@ -97,7 +94,7 @@ impl About {
 pub struct BackupWriter<W, R> {
     out: W,
     rng: R,
-    /// The vault of the backup's moment. The home's own may change its keys while the rows are
+    /// A snapshot of the vault, since the home's own vault may change its keys while the rows are
     /// copied.
     vault: Vault,
     sealer: BackupSealer,
@@ -108,22 +105,26 @@ pub struct BackupWriter<W, R> {
 
 impl<W: Write, R: CryptoRng> BackupWriter<W, R> {
     /// Writes the header, the metadata and the vault.
-    pub fn begin(out: W, about: &About, vault: &Vault, mut rng: R) -> io::Result<Self> {
+    ///
+    /// # Errors
+    /// If `out` fails, or if a part of the metadata is longer than a reader accepts.
+    pub fn begin(out: W, metadata: &About, vault: &Vault, mut rng: R) -> io::Result<Self> {
         let vault_file = vault.to_bytes(&mut rng);
-        Self::begin_with_file(out, about, vault, &vault_file, rng)
+        Self::begin_with_file(out, metadata, vault, &vault_file, rng)
     }
 
     fn begin_with_file(
         mut out: W,
-        about: &About,
+        metadata: &About,
         vault: &Vault,
         vault_file: &[u8],
         mut rng: R,
     ) -> io::Result<Self> {
-        let copy = Vault::read(&vault.to_bytes(&mut rng))
+        let snapshot = Vault::read(&vault.to_bytes(&mut rng))
             .ok()
-            .and_then(|file| file.unlock_phrase(vault.phrase()).ok());
-        let copy = copy.expect("a vault's own phrase opens its file");
+            .and_then(|file| file.unlock_phrase(vault.phrase()).ok())
+            .expect("a vault's own phrase opens its file");
+
         let (sealer, header) = BackupSealer::begin(vault.backup_key(), &mut rng);
         out.write_all(&header)?;
 
@@ -132,38 +133,46 @@ impl<W: Write, R: CryptoRng> BackupWriter<W, R> {
         let mut writer = Self {
             out,
             rng,
-            vault: copy,
+            vault: snapshot,
             sealer,
             part,
             rows: 0,
             size_bytes: header.len() as u64,
         };
-        let kind = u8::from(about.kind == KindWord::Vendor);
-        let carry = about.carry.map_or(0, |carry| 1 + u8::from(carry));
-        let listen = about.listen.join("\n");
-        let version = if about.gateway.is_empty() {
+
+        writer.push_metadata(metadata)?;
+        writer.push_long(vault_file, VAULT_MAX_BYTES as usize)?;
+        Ok(writer)
+    }
+
+    fn push_metadata(&mut self, metadata: &About) -> io::Result<()> {
+        let version = if metadata.gateway.is_empty() {
             WITHOUT_GATEWAY
         } else {
             VERSION
         };
-        writer.push(&version.to_le_bytes())?;
-        writer.push(&about.at.as_millis().to_le_bytes())?;
-        writer.push_long(about.node.as_bytes(), PETNAME_MAX_BYTES)?;
-        writer.push_long(about.name.as_bytes(), PETNAME_MAX_BYTES)?;
-        writer.push(&[kind, carry])?;
-        writer.push(&about.records.to_le_bytes())?;
-        writer.push(&about.peers.to_le_bytes())?;
-        writer.push_long(listen.as_bytes(), CONFIG_MAX_BYTES as usize)?;
-        writer.push_long(
-            about.announce.join("\n").as_bytes(),
-            CONFIG_MAX_BYTES as usize,
-        )?;
-        if version > WITHOUT_GATEWAY {
-            writer.push_long(about.gateway.as_bytes(), CONFIG_MAX_BYTES as usize)?;
-        }
+        let kind = u8::from(metadata.kind == KindWord::Vendor);
+        let carry = match metadata.carry {
+            None => 0,
+            Some(false) => 1,
+            Some(true) => 2,
+        };
+        let listen = metadata.listen.join("\n");
+        let announce = metadata.announce.join("\n");
 
-        writer.push_long(vault_file, VAULT_MAX_BYTES as usize)?;
-        Ok(writer)
+        self.push(&version.to_le_bytes())?;
+        self.push(&metadata.at.as_millis().to_le_bytes())?;
+        self.push_long(metadata.node.as_bytes(), PETNAME_MAX_BYTES)?;
+        self.push_long(metadata.name.as_bytes(), PETNAME_MAX_BYTES)?;
+        self.push(&[kind, carry])?;
+        self.push(&metadata.records.to_le_bytes())?;
+        self.push(&metadata.peers.to_le_bytes())?;
+        self.push_long(listen.as_bytes(), CONFIG_MAX_BYTES as usize)?;
+        self.push_long(announce.as_bytes(), CONFIG_MAX_BYTES as usize)?;
+        if version > WITHOUT_GATEWAY {
+            self.push_long(metadata.gateway.as_bytes(), CONFIG_MAX_BYTES as usize)?;
+        }
+        Ok(())
     }
 
     /// Adds what a backup may hold of a row. Rows must come in key order, or the backup is read as
@@ -191,8 +200,8 @@ impl<W: Write, R: CryptoRng> BackupWriter<W, R> {
         Ok((self.out, self.size_bytes))
     }
 
-    /// Writes a length and the bytes. It refuses what the reader would refuse, since nobody would
-    /// notice before the backup is needed.
+    /// Writes a length and the bytes. It rejects what the reader would reject, since nobody would
+    /// notice that before the backup is needed.
     fn push_long(&mut self, bytes: &[u8], size_max_bytes: usize) -> io::Result<()> {
         let length = match u32::try_from(bytes.len()) {
             Ok(length) if bytes.len() <= size_max_bytes => length,
@@ -207,22 +216,24 @@ impl<W: Write, R: CryptoRng> BackupWriter<W, R> {
         self.push(bytes)
     }
 
+    /// Appends bytes to the content, and seals each part that they fill.
     fn push(&mut self, mut bytes: &[u8]) -> io::Result<()> {
         while !bytes.is_empty() {
             // A full part is sealed only when more bytes follow, so the last part is never empty.
             if self.part.len() == BACKUP_PART_MAX_BYTES {
                 self.seal(PartPlace::Inner)?;
             }
-            let (now, later) =
-                bytes.split_at(bytes.len().min(BACKUP_PART_MAX_BYTES - self.part.len()));
-            self.part.extend_from_slice(now);
-            bytes = later;
+
+            let capacity = BACKUP_PART_MAX_BYTES - self.part.len();
+            let (chunk, rest) = bytes.split_at(bytes.len().min(capacity));
+            self.part.extend_from_slice(chunk);
+            bytes = rest;
         }
         Ok(())
     }
 
-    fn seal(&mut self, place: PartPlace) -> io::Result<()> {
-        let sealed = self.sealer.part(&self.part, place, &mut self.rng);
+    fn seal(&mut self, position: PartPlace) -> io::Result<()> {
+        let sealed = self.sealer.part(&self.part, position, &mut self.rng);
         self.part.clear();
         self.size_bytes += sealed.len() as u64;
         self.out.write_all(&sealed)
@@ -241,12 +252,12 @@ pub enum WriteError {
 /// Writes a whole backup, and returns the writer and the backup's size in bytes.
 pub fn write<W: Write>(
     out: W,
-    about: &About,
+    metadata: &About,
     view: &dyn View,
     vault: &Vault,
     rng: &mut dyn CryptoRng,
 ) -> Result<(W, u64), WriteError> {
-    let mut writer = BackupWriter::begin(out, about, vault, rng)?;
+    let mut writer = BackupWriter::begin(out, metadata, vault, rng)?;
     for row in rows_of(view) {
         let (key, value) = row?;
         writer.row(&key, &value)?;
@@ -257,13 +268,17 @@ pub fn write<W: Write>(
 /// All rows in key order, read page by page.
 pub fn rows_of(view: &dyn View) -> impl Iterator<Item = Result<Row, StoreFault>> {
     let mut page = Vec::new().into_iter();
-    let mut after = None::<Vec<u8>>;
+    let mut last_key = None::<Vec<u8>>;
+
     std::iter::from_fn(move || {
         if page.len() == 0 {
-            match view.scan(&[], after.as_deref(), BACKUP_PAGE_ROWS) {
-                Ok(rows) => (after, page) = (Some(rows.last()?.0.clone()), rows.into_iter()),
+            let rows = match view.scan(&[], last_key.as_deref(), BACKUP_PAGE_ROWS) {
+                Ok(rows) => rows,
                 Err(fault) => return Some(Err(fault)),
-            }
+            };
+            let (key, _) = rows.last()?;
+            last_key = Some(key.clone());
+            page = rows.into_iter();
         }
         page.next().map(Ok)
     })
@@ -298,20 +313,22 @@ pub struct ClosedBackup<R> {
 impl<R: Read> ClosedBackup<R> {
     /// Reads the header, so that a wrong file is refused before the user types 24 words.
     pub fn read(mut input: R) -> Result<Self, ReadError> {
-        let header =
-            BackupHeader::read(&read_up_to(&mut input, BACKUP_HEADER_BYTES)?).map_err(|error| {
-                match error {
-                    BackupError::NoBackup => ReadError::NoBackup,
-                    BackupError::Damaged => ReadError::Damaged,
-                    BackupError::Newer { version } => ReadError::Newer {
-                        version: version.into(),
-                    },
-                }
-            })?;
+        let bytes = read_up_to(&mut input, BACKUP_HEADER_BYTES)?;
+        let header = BackupHeader::read(&bytes).map_err(|error| match error {
+            BackupError::NoBackup => ReadError::NoBackup,
+            BackupError::Damaged => ReadError::Damaged,
+            BackupError::Newer { version } => ReadError::Newer {
+                version: version.into(),
+            },
+        })?;
         Ok(Self { input, header })
     }
 
     /// Opens the backup and reads its metadata and vault.
+    ///
+    /// # Errors
+    /// [`ReadError::WrongPhrase`] if `phrase` belongs to another home, and the other variants if
+    /// the content is damaged or has a version that this program does not read.
     pub fn open(self, phrase: &Phrase) -> Result<OpenBackup<R>, ReadError> {
         let opener = self
             .header
@@ -327,50 +344,8 @@ impl<R: Read> ClosedBackup<R> {
             last_key: Vec::new(),
             rows: 0,
         };
-        let version = u32::from_le_bytes(rows.array()?);
-        if version > VERSION {
-            return Err(ReadError::Newer {
-                version: version.into(),
-            });
-        }
-        if version < WITHOUT_GATEWAY {
-            return Err(ReadError::Older);
-        }
 
-        let mut about = About {
-            at: Timestamp::from_millis(u64::from_le_bytes(rows.array()?)),
-            node: rows.text(PETNAME_MAX_BYTES)?,
-            name: rows.text(PETNAME_MAX_BYTES)?,
-            kind: match rows.array()? {
-                [0] => KindWord::Person,
-                [1] => KindWord::Vendor,
-                _ => return Err(ReadError::Damaged),
-            },
-            carry: match rows.array()? {
-                [0] => None,
-                [1] => Some(false),
-                [2] => Some(true),
-                _ => return Err(ReadError::Damaged),
-            },
-            records: u64::from_le_bytes(rows.array()?),
-            peers: u64::from_le_bytes(rows.array()?),
-            listen: rows
-                .text(CONFIG_MAX_BYTES as usize)?
-                .lines()
-                .map(str::to_owned)
-                .collect(),
-            announce: rows
-                .text(CONFIG_MAX_BYTES as usize)?
-                .lines()
-                .map(str::to_owned)
-                .collect(),
-            gateway: String::new(),
-        };
-
-        if version > WITHOUT_GATEWAY {
-            about.gateway = rows.text(CONFIG_MAX_BYTES as usize)?;
-        }
-
+        let about = rows.read_metadata()?;
         let vault = Zeroizing::new(rows.long(VAULT_MAX_BYTES as usize)?);
         Ok(OpenBackup { about, vault, rows })
     }
@@ -404,8 +379,8 @@ impl<R: Read> Rows<R> {
         match self.array()? {
             [END] => {
                 let count = u64::from_le_bytes(self.array()?);
-                let is_over = self.place == PartPlace::Last && self.at == self.part.len();
-                if count == self.rows && is_over {
+                let is_at_end = self.place == PartPlace::Last && self.at == self.part.len();
+                if count == self.rows && is_at_end {
                     Ok(None)
                 } else {
                     Err(ReadError::Damaged)
@@ -415,9 +390,10 @@ impl<R: Read> Rows<R> {
                 let [length] = self.array()?;
                 let mut key = vec![0; usize::from(length)];
                 self.fill(&mut key)?;
-                let in_order =
+
+                let is_valid_key =
                     key > self.last_key && key.len() <= KEY_MAX_BYTES && key[0] != RESERVED_TABLE;
-                if !in_order {
+                if !is_valid_key {
                     return Err(ReadError::Damaged);
                 }
 
@@ -428,6 +404,49 @@ impl<R: Read> Rows<R> {
             }
             _ => Err(ReadError::Damaged),
         }
+    }
+
+    fn read_metadata(&mut self) -> Result<About, ReadError> {
+        let version = u32::from_le_bytes(self.array()?);
+        if version > VERSION {
+            return Err(ReadError::Newer {
+                version: version.into(),
+            });
+        }
+        if version < WITHOUT_GATEWAY {
+            return Err(ReadError::Older);
+        }
+
+        Ok(About {
+            at: Timestamp::from_millis(u64::from_le_bytes(self.array()?)),
+            node: self.text(PETNAME_MAX_BYTES)?,
+            name: self.text(PETNAME_MAX_BYTES)?,
+            kind: match self.array()? {
+                [0] => KindWord::Person,
+                [1] => KindWord::Vendor,
+                _ => return Err(ReadError::Damaged),
+            },
+            carry: match self.array()? {
+                [0] => None,
+                [1] => Some(false),
+                [2] => Some(true),
+                _ => return Err(ReadError::Damaged),
+            },
+            records: u64::from_le_bytes(self.array()?),
+            peers: u64::from_le_bytes(self.array()?),
+            listen: self.read_addresses()?,
+            announce: self.read_addresses()?,
+            gateway: if version > WITHOUT_GATEWAY {
+                self.text(CONFIG_MAX_BYTES as usize)?
+            } else {
+                String::new()
+            },
+        })
+    }
+
+    fn read_addresses(&mut self) -> Result<Vec<String>, ReadError> {
+        let text = self.text(CONFIG_MAX_BYTES as usize)?;
+        Ok(text.lines().map(str::to_owned).collect())
     }
 
     fn text(&mut self, size_max_bytes: usize) -> Result<String, ReadError> {
@@ -450,13 +469,13 @@ impl<R: Read> Rows<R> {
         Ok(bytes)
     }
 
-    fn fill(&mut self, mut into: &mut [u8]) -> Result<(), ReadError> {
-        while !into.is_empty() {
+    fn fill(&mut self, mut buffer: &mut [u8]) -> Result<(), ReadError> {
+        while !buffer.is_empty() {
             if self.at == self.part.len() {
                 self.next_part()?;
             }
             // Writing to a slice advances it.
-            self.at += into.write(&self.part[self.at..])?;
+            self.at += buffer.write(&self.part[self.at..])?;
         }
         Ok(())
     }
@@ -466,12 +485,12 @@ impl<R: Read> Rows<R> {
             return Err(ReadError::Damaged);
         }
 
-        let length = self
-            .next_length
-            .take()
-            .map_or_else(|| read_up_to(&mut self.input, 4), Ok)?;
-        let length =
-            u32::from_le_bytes(length.try_into().map_err(|_| ReadError::Damaged)?) as usize;
+        let length_bytes = match self.next_length.take() {
+            Some(bytes) => bytes,
+            None => read_up_to(&mut self.input, 4)?,
+        };
+        let length_bytes = length_bytes.try_into().map_err(|_| ReadError::Damaged)?;
+        let length = u32::from_le_bytes(length_bytes) as usize;
 
         // Empty parts would allow an endless file.
         if !(SEAL_OVERHEAD_BYTES + 1..=BACKUP_SEALED_MAX_BYTES).contains(&length) {
@@ -483,10 +502,11 @@ impl<R: Read> Rows<R> {
             return Err(ReadError::Damaged);
         }
 
-        let ahead = read_up_to(&mut self.input, 4)?;
-        match ahead.len() {
+        // The last part is sealed differently, and only the end of the input shows which it is.
+        let next_length = read_up_to(&mut self.input, 4)?;
+        match next_length.len() {
             0 => self.place = PartPlace::Last,
-            4 => self.next_length = Some(ahead),
+            4 => self.next_length = Some(next_length),
             _ => return Err(ReadError::Damaged),
         }
 

@@ -18,12 +18,12 @@ use crate::system::locked;
 /// How many changed relationships are remembered. Reading more of them one by one takes longer than
 /// reading all at once.
 const KEPT_MAX: usize = 128;
-/// Changes of records that are remembered. Reading more one by one takes longer than filling a
-/// large index anew.
+/// How many changed records are remembered. Reading more of them one by one takes longer than
+/// rebuilding a large index.
 const RECORDS_MAX: usize = 16_384;
 
-/// The tables of a person's records, loans, relationships and messages. A removal ends with a job,
-/// which replaces a key.
+/// The tables of a person's records, grants, relationships and messages. `Jobs` is among them
+/// because a removal ends with a job, which replaces a key.
 const OWN_TABLES: [Table; 7] = [
     Table::RecordPacks,
     Table::Grants,
@@ -34,7 +34,7 @@ const OWN_TABLES: [Table; 7] = [
     Table::Jobs,
 ];
 
-/// The tables that show how far something of ours has come: acknowledgements, stored posts and
+/// The tables that track the delivery of our own entries: acknowledgements, stored posts and
 /// receipts.
 const DELIVERY_TABLES: [Table; 3] = [Table::OwnLogs, Table::Postings, Table::Recalls];
 
@@ -51,15 +51,16 @@ pub struct Changes {
 #[derive(Default)]
 struct ChangeLog {
     changed: Recent,
-    /// The same, and also those with which there was mere contact.
+    /// The changed relationships, and also those whose peer was only in contact.
     touched: Recent,
     /// The revision of the last change to an ask or a relationship. Relationships count because
     /// asks show the peer's name.
     asks: u64,
-    /// What has changed since the search index last looked. It is `None` if that is not known.
+    /// The records that changed since the search index was last refreshed, or `None` if unknown.
     records: Option<BTreeSet<RecordChange>>,
 }
 
+/// A bounded history of which relationships changed.
 #[derive(Default)]
 struct Recent {
     revision: u64,
@@ -82,50 +83,50 @@ impl Recent {
     }
 
     fn after(&self, revision: Option<u64>) -> (u64, Option<Vec<RelationshipId>>) {
-        let later = |known| {
-            self.relationships
-                .iter()
-                .filter(|(at, _)| *at > known)
-                .map(|(_, id)| *id)
-                .collect()
+        let history = self.forgotten..=self.revision;
+        let Some(revision) = revision.filter(|revision| history.contains(revision)) else {
+            return (self.revision, None);
         };
-        (
-            self.revision,
-            revision
-                .filter(|known| (self.forgotten..=self.revision).contains(known))
-                .map(later),
-        )
+
+        let changed = self
+            .relationships
+            .iter()
+            .filter(|(changed_at, _)| *changed_at > revision)
+            .map(|(_, id)| *id)
+            .collect();
+        (self.revision, Some(changed))
     }
 }
 
 impl Changes {
     /// Records a commit. Call this before any reply or event about the commit is sent.
     pub fn note(&self, batch: &Batch) {
-        let writes_to = |tables: &[Table]| {
-            batch
-                .writes()
-                .filter_map(|(key, _)| Table::of(key))
-                .any(|table| tables.contains(&table))
-        };
-        if writes_to(&[Table::Feed, Table::Systems]) {
+        self.wake_subscribers(batch);
+        self.record_relationships(batch);
+    }
+
+    fn wake_subscribers(&self, batch: &Batch) {
+        if writes_to(batch, &[Table::Feed, Table::Systems]) {
             self.wake_feed();
         }
-        if writes_to(&[Table::Agreed, Table::Unpublished]) {
+        if writes_to(batch, &[Table::Agreed, Table::Unpublished]) {
             self.shared.send_replace(());
         }
 
-        if writes_to(&OWN_TABLES) || batch.written(Revision::key().as_bytes()).is_some() {
+        if writes_to(batch, &OWN_TABLES) || batch.written(Revision::key().as_bytes()).is_some() {
             self.wake_own();
-        } else if writes_to(&DELIVERY_TABLES) {
+        } else if writes_to(batch, &DELIVERY_TABLES) {
             self.deliveries.send_replace(());
         }
+    }
 
+    fn record_relationships(&self, batch: &Batch) {
         // A log's row is also written after mere contact with a peer, so it counts only with new
         // entries.
-        let has_entries = writes_to(&[Table::Entries]);
+        let has_entries = writes_to(batch, &[Table::Entries]);
         for (key, _) in batch.writes() {
             let table = Table::of(key);
-            let counts = match table {
+            let is_change = match table {
                 Some(
                     Table::Relationships
                     | Table::Grants
@@ -145,53 +146,55 @@ impl Changes {
                 continue;
             };
 
-            let kept = &mut *locked(&self.kept);
-            kept.touched.add(id);
-            if counts {
-                kept.changed.add(id);
+            let log = &mut *locked(&self.kept);
+            log.touched.add(id);
+            if is_change {
+                log.changed.add(id);
             }
             if matches!(table, Some(Table::Asks | Table::Relationships)) {
-                kept.asks = kept.changed.revision;
+                log.asks = log.changed.revision;
             }
         }
     }
 
-    /// Wakes its holder after each commit that moves a company's feed or changes one of its
-    /// systems, and when the node is locked or unlocked. Take it before reading the feed, so that
-    /// no change is missed in between.
+    /// Subscribes to each commit that advances a company's feed or changes one of its systems, and
+    /// to the node being locked or unlocked. Subscribe before reading the feed, so that no change
+    /// is missed in between.
     pub fn feed(&self) -> watch::Receiver<()> {
         self.feed.subscribe()
     }
 
-    /// Wakes its holder after each commit that changes or adopts one of the items that a company's
-    /// shards share.
+    /// Subscribes to each commit that changes or adopts one of the items that a company's shards
+    /// share.
     pub fn shared(&self) -> watch::Receiver<()> {
         self.shared.subscribe()
     }
 
-    /// Wakes its holder after each commit that may have changed a record, a loan, a relationship or
-    /// anything else that a backup at a market should hold, and when the node is unlocked.
+    /// Subscribes to each commit that may have changed a record, a grant, a relationship or
+    /// anything else that a backup at a market should hold, and to the node being unlocked.
     pub fn own(&self) -> watch::Receiver<()> {
         self.own.subscribe()
     }
 
-    /// Like [`Self::own`], and also after each commit that may have changed how far a loan or its
-    /// end has come.
+    /// Like [`Self::own`], but also fires after each commit that may have changed the delivery
+    /// status of a grant or a revocation.
     pub fn deliveries(&self) -> watch::Receiver<()> {
         self.deliveries.subscribe()
     }
 
+    /// Wakes the subscribers of [`Self::own`] and [`Self::deliveries`].
     pub fn wake_own(&self) {
         self.own.send_replace(());
         self.deliveries.send_replace(());
     }
 
+    /// Wakes the subscribers of [`Self::feed`].
     pub fn wake_feed(&self) {
         self.feed.send_replace(());
     }
 
-    /// Notes what a commit has changed of our records. This must happen before anybody is told of
-    /// it.
+    /// Adds the records that a commit changed. Call this before any reply or event about the commit
+    /// is sent.
     pub fn note_records(&self, changed: Vec<RecordChange>) {
         let records = &mut locked(&self.kept).records;
         if let Some(known) = records {
@@ -222,11 +225,18 @@ impl Changes {
         locked(&self.kept).changed.after(revision)
     }
 
-    /// As [`Changes::after`], with revisions of its own, but it also names those that were only
-    /// seen.
+    /// Like [`Changes::after`], but also lists the relationships whose peer was only in contact. It
+    /// counts revisions separately.
     pub fn touched_after(&self, revision: Option<u64>) -> (u64, Option<Vec<RelationshipId>>) {
         locked(&self.kept).touched.after(revision)
     }
+}
+
+fn writes_to(batch: &Batch, tables: &[Table]) -> bool {
+    batch
+        .writes()
+        .filter_map(|(key, _)| Table::of(key))
+        .any(|table| tables.contains(&table))
 }
 
 #[cfg(test)]

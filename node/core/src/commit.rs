@@ -47,9 +47,8 @@ impl Uncommitted {
             "a full batch is committed before the next step"
         );
 
-        if self.writes.is_empty()
-            || self.writes.size_bytes() + step.writes.size_bytes() <= BATCH_MAX_BYTES
-        {
+        let combined_bytes = self.writes.size_bytes() + step.writes.size_bytes();
+        if self.writes.is_empty() || combined_bytes <= BATCH_MAX_BYTES {
             self.writes.append(step.writes);
         } else {
             self.overflow = Some(step.writes);

@@ -38,12 +38,18 @@ impl Environment for Computer {
     fn fetch<'a>(
         &self,
         url: &'a str,
-        via: &'a [&str],
+        redirect_origins: &'a [&str],
         max_bytes: u64,
-        within: Duration,
+        timeout: Duration,
         reach: Reach,
     ) -> BoxFuture<'a, Result<Vec<u8>, WebError>> {
-        Box::pin(web::get_via(url, via, max_bytes, within, reach))
+        Box::pin(web::get_via(
+            url,
+            redirect_origins,
+            max_bytes,
+            timeout,
+            reach,
+        ))
     }
 
     fn connect(&self, route: Route) -> Option<Box<dyn Connection>> {

@@ -31,16 +31,19 @@ static COUNTRIES: LazyLock<Countries> = LazyLock::new(|| {
 });
 
 /// The code of a country that is written as a name or as a code, if Allod knows it.
-pub fn code(written: &str) -> Option<&'static str> {
-    let written = written.trim().to_lowercase();
-    let name = written.trim_start_matches("the ");
-    let other = OTHERS
-        .iter()
-        .find(|(code, names)| *code == name || names.contains(&name))
-        .map(|other| other.0);
-    let mut known = COUNTRIES
+pub fn code(name_or_code: &str) -> Option<&'static str> {
+    let lowercase = name_or_code.trim().to_lowercase();
+    let name = lowercase.trim_start_matches("the ");
+
+    for (code, names) in OTHERS {
+        if code == name || names.contains(&name) {
+            return Some(code);
+        }
+    }
+
+    COUNTRIES
         .countries
         .iter()
-        .filter(|country| country.names.iter().any(|known| known == name));
-    other.or_else(|| known.next().map(|country| country.names[0].as_str()))
+        .find(|country| country.names.iter().any(|known| known == name))
+        .map(|country| country.names[0].as_str())
 }

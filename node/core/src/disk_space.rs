@@ -1,7 +1,8 @@
-//! Measures free disk space, and tells the engine when it runs short.
+//! Measures free disk space, and notifies the engine when it runs low.
 //!
-//! The last part of the disk is kept for the owner. Otherwise a peer could fill it, and the node
-//! could no longer revoke anything. On a phone, the disk is what the browser lets the app store.
+//! The last part of the disk is reserved for the owner. Otherwise a peer could fill it, and the
+//! node could no longer revoke anything. On a phone, the disk is what the browser lets the app
+//! store.
 
 #[cfg(not(target_arch = "wasm32"))]
 use std::path::Path;
@@ -39,16 +40,16 @@ impl Space {
     #[cfg(not(target_arch = "wasm32"))]
     #[must_use]
     pub fn fits(directory: &Path, size_bytes: u64, home: &Path) -> bool {
-        Self::under(directory)
-            .filter(|space| space.whole_bytes > 0)
-            .is_none_or(|space| {
-                let kept = if disk::is_same(directory, home) {
-                    space.kept_bytes()
-                } else {
-                    0
-                };
-                size_bytes.saturating_add(kept) <= space.free_bytes
-            })
+        let Some(space) = Self::under(directory).filter(|space| space.whole_bytes > 0) else {
+            return true;
+        };
+
+        let reserved_bytes = if disk::is_same(directory, home) {
+            space.kept_bytes()
+        } else {
+            0
+        };
+        size_bytes.saturating_add(reserved_bytes) <= space.free_bytes
     }
 
     /// The free space that peers must leave to the owner, or 0 if the file system reports no size.
@@ -90,11 +91,11 @@ pub struct DiskWatch {
 }
 
 impl DiskWatch {
-    /// Measures the disk with `look`. Unknown space counts as enough.
+    /// Measures the disk with `measure`. Unknown space counts as enough.
     #[must_use]
-    pub fn new(look: impl Fn() -> Option<Space> + Send + 'static) -> Self {
+    pub fn new(measure: impl Fn() -> Option<Space> + Send + 'static) -> Self {
         Self {
-            look: Box::new(look),
+            look: Box::new(measure),
             is_short: false,
             is_full: false,
         }
@@ -118,7 +119,8 @@ impl DiskWatch {
         let is_short = space.is_some_and(Space::is_short);
         let is_full = space.is_some_and(Space::is_full);
         let free_bytes = space.map_or(0, |space| space.free_bytes);
-        let mut news = Vec::new();
+
+        let mut events = Vec::new();
         if is_short != std::mem::replace(&mut self.is_short, is_short) {
             if is_short {
                 tracing::warn!(
@@ -128,7 +130,7 @@ impl DiskWatch {
             } else {
                 tracing::info!(free_bytes, "the disk has room again");
             }
-            news.push(Event::Room { is_short });
+            events.push(Event::Room { is_short });
         }
 
         if is_full != std::mem::replace(&mut self.is_full, is_full) {
@@ -138,9 +140,9 @@ impl DiskWatch {
                     "the disk is full: nothing new is saved, and the reserve is for taking back"
                 );
             }
-            news.push(Event::Full { is_full });
+            events.push(Event::Full { is_full });
         }
-        news
+        events
     }
 }
 

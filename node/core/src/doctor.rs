@@ -4,6 +4,7 @@ use allod_protocol::{model::refusal::Fact, step::command::VerifiedView};
 
 use crate::failure::Failure;
 
+/// The result of one check, with the facts that its message needs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Check {
     pub name: &'static str,
@@ -14,6 +15,7 @@ pub struct Check {
 }
 
 impl Check {
+    /// A check that passed.
     pub fn ok(name: &'static str, id: &'static str) -> Self {
         Self {
             name,
@@ -23,6 +25,7 @@ impl Check {
         }
     }
 
+    /// A check that found a problem.
     pub fn bad(name: &'static str, id: &'static str) -> Self {
         Self {
             name,
@@ -39,16 +42,16 @@ impl Check {
             .iter()
             .filter(|id| **id != VerifiedView::OLDER_COPY)
             .count() as u64;
-        let check = match damaged {
-            0 if gaps.is_empty() => Self::ok("logs", "doctor-logs-ok"),
-            0 => Self::bad("logs", "doctor-logs-older"),
-            _ => {
-                return Self::bad("logs", "doctor-logs-gaps")
-                    .number("entries", entries)
-                    .number("gaps", damaged);
-            }
-        };
-        check.number("entries", entries)
+
+        if gaps.is_empty() {
+            Self::ok("logs", "doctor-logs-ok").number("entries", entries)
+        } else if damaged == 0 {
+            Self::bad("logs", "doctor-logs-older").number("entries", entries)
+        } else {
+            Self::bad("logs", "doctor-logs-gaps")
+                .number("entries", entries)
+                .number("gaps", damaged)
+        }
     }
 
     pub fn text(mut self, name: &'static str, text: impl Into<String>) -> Self {
@@ -61,6 +64,7 @@ impl Check {
         self
     }
 
+    /// A check that could not run because of this failure.
     pub fn failed(name: &'static str, Failure { id, facts, .. }: Failure) -> Self {
         Self {
             name,

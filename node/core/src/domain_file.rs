@@ -71,91 +71,89 @@ pub async fn fetch_all(
     environment: &dyn Environment,
     claim: &Claim,
 ) -> (Found, Listed, Vec<String>) {
-    let file = read(environment, &claim.domain).await;
-    let keys = file.as_ref().map(keys_in);
-    let (listed, restores) = file
-        .as_ref()
-        .map(|file| (listed_in(file), restores_in(file)))
-        .unwrap_or_default();
-    (found(keys.as_deref(), &claim.key), listed, restores)
+    let Some(file) = read(environment, &claim.domain).await else {
+        return (Found::NoAnswer, Listed::default(), Vec::new());
+    };
+    let keys = keys_in(&file);
+    (
+        found(Some(&keys), &claim.key),
+        listed_in(&file),
+        restores_in(&file),
+    )
 }
 
 /// Fetches the keys of the restores that a domain's file names. There are none if the domain does
 /// not answer.
 pub async fn fetch_restores(environment: &dyn Environment, domain: &str) -> Vec<[u8; 32]> {
-    let named = read(environment, domain)
-        .await
-        .as_ref()
-        .map(restores_in)
-        .unwrap_or_default();
-    named
+    let Some(file) = read(environment, domain).await else {
+        return Vec::new();
+    };
+    restores_in(&file)
         .iter()
         .filter_map(|key| from_hex(key.strip_prefix("ed25519:")?))
         .collect()
 }
 
-/// The text of a file that names this key and these keys of restores, and what it lists.
+/// Returns the text of a file that names this key and these keys of restores, and what it lists.
 ///
 /// A file that is too large would deny the claim. So the shards of a very large company get fewer
 /// addresses each, and the last ones none.
 #[must_use]
 pub fn write(key: &[u8; 32], restores: &[[u8; 32]], mut listed: Listed) -> (String, Listed) {
-    let restores = Vec::from_iter(restores.iter().map(key_text));
-    let mut most = ADDRESSES_MAX;
+    let restores: Vec<String> = restores.iter().map(key_text).collect();
+    let mut addresses_per_shard = ADDRESSES_MAX;
+
     loop {
-        let Listed {
-            addresses,
-            shards,
-            counter,
-        } = &listed;
-        let listed_box = |at: &BoxAddress| ListedBox {
-            market: at.market.to_string(),
-            name: hex(&at.name.0),
-        };
-        let markets = counter.iter().map(listed_box).collect();
-
-        let file = DomainFile {
-            format: 1,
-            keys: [key_text(key)],
-            restores: &restores,
-            addresses,
-            shards,
-            markets,
-        };
-        let text = serde_json::to_string(&file).expect("it is plain data");
-
-        // An editor may add a line's end.
-        if text.len() + 2 <= FILE_MAX_BYTES || most == 1 && listed.shards.pop().is_none() {
+        let text = to_json(key, &restores, &listed);
+        // An editor may add a line ending.
+        if text.len() + 2 <= FILE_MAX_BYTES {
             return (text, listed);
         }
 
-        most = (most - 1).max(1);
-        listed
-            .shards
-            .iter_mut()
-            .for_each(|shard| shard.truncate(most));
+        if addresses_per_shard > 1 {
+            addresses_per_shard -= 1;
+        } else if listed.shards.pop().is_none() {
+            return (text, listed);
+        }
+        for shard in &mut listed.shards {
+            shard.truncate(addresses_per_shard);
+        }
     }
 }
 
-/// Whether a published file leads to all that `wanted` lists.
-#[must_use]
-pub fn covers(published: &Listed, wanted: &Listed) -> bool {
-    let has_all = |published: Option<&Vec<String>>, wanted: &[String]| {
-        let published = published
-            .map(|addresses| usable(addresses))
-            .unwrap_or_default();
-        wanted.iter().all(|address| published.contains(address))
+fn to_json(key: &[u8; 32], restores: &[String], listed: &Listed) -> String {
+    let listed_box = |address: &BoxAddress| ListedBox {
+        market: address.market.to_string(),
+        name: hex(&address.name.0),
     };
-    has_all(Some(&published.addresses), &wanted.addresses)
-        && wanted
-            .counter
-            .iter()
-            .all(|address| published.counter.contains(address))
-        && wanted
-            .shards
-            .iter()
-            .enumerate()
-            .all(|(number, shard)| has_all(published.shards.get(number), shard))
+    let file = DomainFile {
+        format: 1,
+        keys: [key_text(key)],
+        restores,
+        addresses: &listed.addresses,
+        shards: &listed.shards,
+        markets: listed.counter.iter().map(listed_box).collect(),
+    };
+    serde_json::to_string(&file).expect("it is plain data")
+}
+
+/// Whether a published file lists all the addresses and mailboxes of `required`.
+#[must_use]
+pub fn covers(published: &Listed, required: &Listed) -> bool {
+    let has_mailboxes = required
+        .counter
+        .iter()
+        .all(|address| published.counter.contains(address));
+    let has_shards = required.shards.iter().enumerate().all(|(number, shard)| {
+        let published_shard = published.shards.get(number).map_or(&[][..], Vec::as_slice);
+        has_all_addresses(published_shard, shard)
+    });
+    has_all_addresses(&published.addresses, &required.addresses) && has_mailboxes && has_shards
+}
+
+fn has_all_addresses(published: &[String], required: &[String]) -> bool {
+    let published = usable(published);
+    required.iter().all(|address| published.contains(address))
 }
 
 /// Fetches the keys that a domain names, in the form of [`key_text`]. `None` if it did not answer.
@@ -166,31 +164,30 @@ pub async fn keys(environment: &dyn Environment, domain: &str) -> Option<Vec<Str
 /// What a result of [`keys`] says about one key.
 #[must_use]
 pub fn found(keys: Option<&[String]>, key: &[u8; 32]) -> Found {
-    keys.map_or(Found::NoAnswer, |keys| {
-        if keys.contains(&key_text(key)) {
-            Found::Named
-        } else {
-            Found::NotNamed
-        }
-    })
+    match keys {
+        None => Found::NoAnswer,
+        Some(keys) if keys.contains(&key_text(key)) => Found::Named,
+        Some(_) => Found::NotNamed,
+    }
 }
 
-/// The file, which is null if the domain answers that it has none.
+/// Fetches the file. It is null if the domain answers that it has none, and `None` if the domain
+/// does not answer.
 async fn read(environment: &dyn Environment, domain: &str) -> Option<Value> {
     // These names are never public, and should not reach a name server (RFC 6761).
     if domain.ends_with(".localhost") {
         return None;
     }
-    match environment
-        .fetch(
-            &url_of(domain),
-            &[],
-            FILE_MAX_BYTES as u64,
-            ANSWER_WITHIN,
-            Reach::PublicOnly,
-        )
-        .await
-    {
+
+    let url = url_of(domain);
+    let request = environment.fetch(
+        &url,
+        &[],
+        FILE_MAX_BYTES as u64,
+        ANSWER_WITHIN,
+        Reach::PublicOnly,
+    );
+    match request.await {
         Ok(bytes) => Some(serde_json::from_slice(&bytes).unwrap_or_default()),
         Err(WebError::Status(404 | 410) | WebError::Redirected | WebError::TooLarge) => {
             Some(Value::Null)
@@ -207,7 +204,7 @@ fn keys_in(file: &Value) -> Vec<String> {
     }
 }
 
-/// They stand apart from `keys`, whose secret halves are in every backup.
+/// The keys of restores are listed apart from `keys`, whose secret halves are in every backup.
 fn restores_in(file: &Value) -> Vec<String> {
     if file["format"] == 1 {
         texts(&file["restores"])

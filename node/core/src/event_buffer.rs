@@ -1,8 +1,8 @@
 //! A buffer of recent events, and the watchers that follow it.
 //!
-//! The last [`RING_MAX`] events are kept, so a watcher can resume after the last id that it saw. If
-//! that id is from an earlier process or has left the buffer, the watcher gets the event `missed`
-//! and then all kept events. Events never contain values.
+//! The last [`RING_MAX`] events are retained, so a watcher can resume after the last id that it
+//! received. If that id is from an earlier process or has left the buffer, the watcher gets the
+//! event `missed` and then all retained events. Events never contain values.
 
 use std::{
     collections::VecDeque,
@@ -25,14 +25,13 @@ pub struct EventBuffer {
     kept: Mutex<RecentEvents>,
     /// The number of the newest event.
     newest: watch::Sender<u64>,
-    /// Which relationships and records changed, also where no event tells of it.
+    /// Which relationships and records changed, including the changes that cause no event.
     pub changes: crate::changes::Changes,
 }
 
 #[derive(Default)]
 struct RecentEvents {
-    /// How many events are no longer kept. Numbers begin at 1, so this is the number of the last of
-    /// them.
+    /// How many events were evicted. Numbers begin at 1, so this is the number of the last of them.
     dropped: u64,
     events: VecDeque<Arc<WatchEvent>>,
 }
@@ -53,7 +52,7 @@ pub struct EventJson {
 
 /// Serialises an event. This happens only on demand, since an import causes many events that nobody
 /// reads.
-fn json_of(watched: &WatchEvent) -> serde_json::Value {
+fn json_of(event: &WatchEvent) -> serde_json::Value {
     let WatchEvent {
         at,
         event,
@@ -63,7 +62,7 @@ fn json_of(watched: &WatchEvent) -> serde_json::Value {
         ask,
         selectors,
         path,
-    } = watched.clone();
+    } = event.clone();
 
     let event = EventJson {
         event: event.into(),
@@ -75,6 +74,7 @@ fn json_of(watched: &WatchEvent) -> serde_json::Value {
         path,
         selectors,
     };
+
     let mut json = serde_json::to_value(event).expect("it is plain data");
     json.as_object_mut()
         .expect("a struct is an object")
@@ -85,9 +85,9 @@ fn json_of(watched: &WatchEvent) -> serde_json::Value {
 impl EventBuffer {
     /// Creates an empty buffer. `run` must differ at each start.
     #[must_use]
-    pub fn new(run: String) -> Self {
+    pub fn new(run_id: String) -> Self {
         Self {
-            run,
+            run: run_id,
             kept: Mutex::default(),
             newest: watch::Sender::new(0),
             changes: Default::default(),
@@ -96,25 +96,25 @@ impl EventBuffer {
 
     /// Appends events, and wakes the watchers once.
     pub fn push(&self, events: impl IntoIterator<Item = WatchEvent>) {
-        let mut kept = locked(&self.kept);
+        let mut recent = locked(&self.kept);
         for event in events {
-            if kept.events.len() == RING_MAX {
-                kept.events.pop_front();
-                kept.dropped += 1;
+            if recent.events.len() == RING_MAX {
+                recent.events.pop_front();
+                recent.dropped += 1;
             }
-            kept.events.push_back(Arc::new(event));
+            recent.events.push_back(Arc::new(event));
         }
 
-        let newest = kept.dropped + kept.events.len() as u64;
-        drop(kept);
+        let newest = recent.dropped + recent.events.len() as u64;
+        drop(recent);
         self.newest.send_replace(newest);
     }
 
     /// Drops all events. A watcher that had not seen them gets `missed`.
     pub fn clear(&self) {
-        let mut kept = locked(&self.kept);
-        kept.dropped += kept.events.len() as u64;
-        kept.events.clear();
+        let mut recent = locked(&self.kept);
+        recent.dropped += recent.events.len() as u64;
+        recent.events.clear();
     }
 
     /// The number of the newest event, or 0 if there has been none.
@@ -130,9 +130,9 @@ impl EventBuffer {
         loop {
             newest.mark_unchanged();
             match self.next(after) {
-                Ok(Some((number, told))) if told.event == event => return (number, told),
+                Ok(Some((number, found))) if found.event == event => return (number, found),
                 Ok(Some((number, _))) => after = number,
-                Err(gone) => after = gone.resume_after,
+                Err(missed) => after = missed.resume_after,
                 // This can't fail, since the buffer owns the sender.
                 Ok(None) => drop(newest.changed().await),
             }
@@ -141,36 +141,36 @@ impl EventBuffer {
 
     /// The number after which a watcher resumes, given the last id that it saw.
     fn after(&self, last_id: Option<&str>) -> u64 {
-        match last_id {
-            None => self.newest(),
-            // An id from an earlier process leads to `missed`, and then to all kept events.
-            Some(id) => id
-                .split_once('.')
-                .filter(|(run, _)| *run == self.run)
-                .and_then(|(_, number)| number.parse().ok())
-                .unwrap_or(u64::MAX),
-        }
+        let Some(id) = last_id else {
+            return self.newest();
+        };
+
+        // An id from an earlier process leads to `missed`, and then to all retained events.
+        id.split_once('.')
+            .filter(|(run_id, _)| *run_id == self.run)
+            .and_then(|(_, number)| number.parse().ok())
+            .unwrap_or(u64::MAX)
     }
 
-    /// The event after this number, with its own number. Fails if that event is no longer kept.
+    /// The event after this number, with its own number. Fails if that event was evicted.
     fn next(&self, after: u64) -> Result<Option<(u64, Arc<WatchEvent>)>, Gone> {
-        let kept = locked(&self.kept);
-        if after < kept.dropped || after > kept.dropped + kept.events.len() as u64 {
+        let recent = locked(&self.kept);
+        if after < recent.dropped || after > recent.dropped + recent.events.len() as u64 {
             return Err(Gone {
-                resume_after: kept.dropped,
-                count: kept.dropped.checked_sub(after),
+                resume_after: recent.dropped,
+                count: recent.dropped.checked_sub(after),
             });
         }
 
-        let place = usize::try_from(after - kept.dropped).expect("the ring is small");
-        Ok(kept
+        let index = usize::try_from(after - recent.dropped).expect("the ring is small");
+        Ok(recent
             .events
-            .get(place)
-            .map(|told| (after + 1, Arc::clone(told))))
+            .get(index)
+            .map(|event| (after + 1, Arc::clone(event))))
     }
 }
 
-/// A watcher has missed events that are no longer kept.
+/// A watcher has missed events that were evicted.
 #[derive(Debug, PartialEq, Eq)]
 struct Gone {
     resume_after: u64,
@@ -193,14 +193,14 @@ impl Watcher {
         event_buffer: Arc<EventBuffer>,
         last_id: Option<&str>,
         stopping: watch::Receiver<bool>,
-        seat: OwnedSemaphorePermit,
+        permit: OwnedSemaphorePermit,
     ) -> Self {
         Self {
             newest: event_buffer.newest.subscribe(),
             after: event_buffer.after(last_id),
             event_buffer,
             stopping,
-            _seat: seat,
+            _seat: permit,
         }
     }
 
@@ -209,13 +209,13 @@ impl Watcher {
         loop {
             self.newest.mark_unchanged();
             match self.event_buffer.next(self.after) {
-                Ok(Some((number, told))) => {
+                Ok(Some((number, event))) => {
                     self.after = number;
                     let id = format!("{}.{number}", self.event_buffer.run);
                     return Some(Watched {
                         id: Some(id),
-                        event: told.event,
-                        data: json_of(&told).to_string(),
+                        event: event.event,
+                        data: json_of(&event).to_string(),
                     });
                 }
                 Ok(None) => {}
@@ -234,9 +234,9 @@ impl Watcher {
             }
 
             tokio::select! {
-                            changed = self.newest.changed() => changed.ok()?,
-            _ = self.stopping.wait_for(|stopping| *stopping) => return None,
-                        }
+                changed = self.newest.changed() => changed.ok()?,
+                _ = self.stopping.wait_for(|stopping| *stopping) => return None,
+            }
         }
     }
 }

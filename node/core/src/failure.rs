@@ -50,9 +50,9 @@ allod_protocol::refusals! {
     OwnPortTaken { port: Number } = "node-own-port-taken", Conflict;
     BadAnnounce { address: Text } = "node-bad-announce", Usage;
     TooManyAnnounced { most: Number } = "node-too-many-announced", Usage;
-    /// What was typed is no host name or IP address on the internet.
+    /// The input is not a host name or an IP address on the internet.
     NoPublicAddress { address: Text } = "node-no-public-address", Usage;
-    /// `why` is a word of `RouterState`.
+    /// `why` is the name of a `RouterState`.
     NotForwarded { why: Text } = "node-not-forwarded", Conflict;
     NetworkFailed { why: Text } = "node-network-failed", Failed;
     /// A demo's node was asked to reach outside the demo.
@@ -69,8 +69,8 @@ allod_protocol::refusals! {
     /// There is neither a terminal for a prompt nor a passphrase file.
     NoPassphrase { } = "node-no-passphrase", Locked;
     PassphraseFile { path: Text, detail: Text } = "node-passphrase-file", Locked;
-    /// `fault` is `empty`, `long` or `lines`.
     WeakPassphrase { suggestion: Text } = "node-weak-passphrase", Usage;
+    /// `fault` is `empty`, `long` or `lines`.
     BadPassphrase { fault: Text, most: Number } = "node-bad-passphrase", Usage;
     NoPassphraseSet { } = "node-no-passphrase-set", Conflict;
     TooLittleMemory { kib: Number } = "node-too-little-memory", Failed;
@@ -93,13 +93,14 @@ allod_protocol::refusals! {
     // A store in PostgreSQL. None of these has a part of the URL.
     /// The file of the URL or of the secret can't be read.
     DatabaseFile { path: Text, detail: Text } = "node-database-file", Usage;
-    /// A URL stands where the name of its file belongs.
+    /// A URL was given instead of the name of the file that holds it.
     DatabaseUrlTyped { } = "node-database-url-typed", Usage;
     /// `fault` is `shape`, `options`, `sslmode` or `roots`.
     DatabaseBadUrl { fault: Text } = "node-database-bad-url", Usage;
     /// `fault` is `short` or `long`.
-    DatabaseBadSecret { fault: Text, least: Number, most: Number } = "node-database-bad-secret", Usage;
-    /// `fault` is a word of the database's faults. `sqlstate` is the server's code, or empty.
+    DatabaseBadSecret { fault: Text, least: Number, most: Number }
+        = "node-database-bad-secret", Usage;
+    /// `fault` names the kind of fault. `sqlstate` is the server's code, or empty.
     DatabaseFailed { fault: Text, sqlstate: Text } = "node-database-failed", Unreachable;
     DatabaseEmpty { } = "node-database-empty", NotFound;
     DatabaseVersion { found: Text, wanted: Text } = "node-database-version", Failed;
@@ -114,17 +115,18 @@ allod_protocol::refusals! {
     /// Another node is the shard's writer, and this one was not started as a standby.
     ShardWritten { shard: Number } = "node-shard-written", Conflict;
     StandbyWithoutShard { } = "node-standby-without-shard", Usage;
-    /// With this and the next two, the node is without its shard's lease, and has changed nothing.
+    /// With this and the next two, the node does not hold its shard's lease, and has changed
+    /// nothing.
     Standby { shard: Number } = "node-standby", Unreachable;
     DatabaseAwaited { seconds: Number } = "node-database-awaited", Unreachable;
     ShardLeft { shard: Number } = "node-shard-left", Unreachable;
     ShardFenced { } = "node-shard-fenced", Failed;
     ShardWentBack { } = "node-shard-went-back", Damaged;
-    /// The node stopped while the database was away.
+    /// The node stopped while the database was unreachable.
     ShardGivenUp { } = "node-shard-given-up", Failed;
     /// The command is about a passphrase or a vault file, and this home has neither.
     VaultInDatabase { } = "node-database-has-vault", Conflict;
-    /// It is a pipe or the like, which a later start would not find.
+    /// The file is a pipe or similar, which a later start would not find.
     DatabaseFilePassing { path: Text } = "node-database-file-passing", Usage;
     /// The shard was made for another home, which calls itself `name`.
     ShardOfAnother { shard: Number, name: Text } = "node-shard-of-another", Conflict;
@@ -157,7 +159,7 @@ allod_protocol::refusals! {
     TooSlow { seconds: Number } = "node-too-slow", Failed;
     TooManyWatchers { most: Number } = "node-too-many-watchers", Conflict;
 
-    /// A computed answer lacks its inputs. `missing` is the word of a [`crate::computed::Lack`].
+    /// A computed answer lacks its inputs. `missing` names the data that is missing.
     AnswerLacks { path: Text, missing: Text } = "node-answer-lacks", NotFound;
 
     // Assistants and other callers.
@@ -199,14 +201,14 @@ allod_protocol::refusals! {
     CallKeyReused { } = "node-gateway-call-reused", Conflict;
     CallUnderWay { } = "node-gateway-call-under-way", Conflict;
     CallAnswerLost { } = "node-gateway-call-answer-lost", Conflict;
-    /// A repeated read might hand out what its customer was not told about.
+    /// A repeated read might return data without its customer being notified.
     CallOutdated { } = "node-gateway-call-outdated", Conflict;
     TooManyCalls { } = "node-gateway-call-too-many", Conflict;
     BadWebhook { } = "node-gateway-bad-webhook", Usage;
     PrivateWebhook { } = "node-gateway-private-webhook", Usage;
 
     // What a company's shards share.
-    /// Another shard changed the same item first. `sort` is the word of its sort.
+    /// Another shard changed the same item first. `sort` names the kind of item.
     CompanyConflict { sort: Text, item: Text } = "node-company-conflict", Conflict;
     /// The first shard has not yet published what the company had.
     CompanyNotShared { } = "node-company-not-shared", Unreachable;
@@ -274,7 +276,8 @@ allod_protocol::refusals! {
     ImportTooManyRecords { most: Number } = "node-import-too-many-records", Invalid;
     ImportItemTooLarge { item: Number, most: Number } = "node-import-item-too-large", Invalid;
     ImportPaperTooLarge { bytes: Number, most: Number } = "node-import-paper-too-large", Invalid;
-    ImportTooManyColumns { columns: Number, most: Number } = "node-import-too-many-columns", Invalid;
+    ImportTooManyColumns { columns: Number, most: Number }
+        = "node-import-too-many-columns", Invalid;
     /// The format is unknown. `looks_like` names the apparent file type.
     ImportUnknown { looks_like: Text } = "node-import-unknown", Invalid;
     ImportNeedsKind { format: Text } = "node-import-needs-kind", Invalid;
@@ -292,7 +295,7 @@ allod_protocol::refusals! {
     ImportCutShort { } = "node-import-cut-short", Failed;
     /// A company's file names its own records, or holds a reserved kind.
     ImportForeignExport { } = "node-import-foreign-export", Invalid;
-    /// A company's file holds records that a loan would pass on.
+    /// A company's file holds records that a grant would pass on.
     ImportWouldLeave { } = "node-import-would-leave", Invalid;
     /// A file would replace `changed` of the `known` values of a field, such as `now` by `then`.
     ImportContradicts { changed: Number, known: Number, field: Text, now: Text, then: Text }
@@ -309,7 +312,7 @@ allod_protocol::refusals! {
     NotGivenUp { file: Text } = "node-not-given-up", NotFound;
     TooManyFolders { most: Number } = "node-too-many-folders", Conflict;
 
-    // Mailboxes. None of these has a part of the password.
+    // Mail accounts. None of these has a part of the password.
     /// `what` is `address`, `imap`, `smtp`, `user`, `password`, `ca` or `every`.
     BadMailbox { what: Text } = "node-mail-bad-setting", Usage;
     NoMailbox { mailbox: Text } = "node-mail-no-mailbox", NotFound;
@@ -329,7 +332,7 @@ allod_protocol::refusals! {
     MailMisbehaved { host: Text } = "node-mail-misbehaved", Unreachable;
     /// `said` holds the server's own words.
     MailRejected { host: Text, said: Text } = "node-mail-rejected", Rejected;
-    /// A mail was handed over, and no answer came.
+    /// A mail was sent to the server, and no answer came.
     MailOutcomeUnknown { host: Text } = "node-mail-outcome-unknown", Failed;
 
     // Wishes, and choosing an offer.
@@ -357,7 +360,8 @@ allod_protocol::refusals! {
     NoCompany { name: Text } = "node-no-company", NotFound;
     /// The name is ambiguous. `sort` is `both` for a company and a peer that were not merged, or
     /// else `peers`. The other fields hold ids to type instead.
-    SeveralCompanies { name: Text, peer: Text, other: Text, fits: Text, sort: Text } = "node-several-companies", Usage;
+    SeveralCompanies { name: Text, peer: Text, other: Text, fits: Text, sort: Text }
+        = "node-several-companies", Usage;
     SameCompany { name: Text } = "node-same-company", Conflict;
     /// A person or an assistant can't be merged.
     MergesNoCompany { name: Text } = "node-merges-no-company", Usage;
@@ -373,7 +377,8 @@ allod_protocol::refusals! {
     /// `fault` names a [`crate::http_client::WebError`].
     ListNotFetched { from: Text, fault: Text } = "node-list-not-fetched", Unreachable;
     /// `fault` names a [`crate::http_client::WebError`].
-    NotUnsubscribed { name: Text, host: Text, fault: Text } = "node-not-unsubscribed", Unreachable;
+    NotUnsubscribed { name: Text, host: Text, fault: Text }
+        = "node-not-unsubscribed", Unreachable;
     /// The file is neither of the two public lists.
     NotAList { from: Text } = "node-not-a-list", Invalid;
 
@@ -386,7 +391,7 @@ allod_protocol::refusals! {
     // The mirror.
     /// `fault` is `shape`, `options`, `sslmode` or `roots`.
     MirrorBadUrl { fault: Text } = "node-mirror-bad-url", Usage;
-    /// `fault` is a word of the mirror's faults. `sqlstate` is the server's code, or empty.
+    /// `fault` names the kind of fault. `sqlstate` is the server's code, or empty.
     MirrorFailed { fault: Text, sqlstate: Text } = "node-mirror-failed", Unreachable;
     /// The database that the mirror would leave could not be emptied.
     MirrorNotEmptied { fault: Text, sqlstate: Text } = "node-mirror-not-emptied", Conflict;
@@ -499,17 +504,11 @@ impl From<StoreFault> for Failure {
 }
 
 impl From<OfferError> for Failure {
-    fn from(
-        OfferError {
-            member,
-            fault,
-            detail,
-        }: OfferError,
-    ) -> Self {
+    fn from(error: OfferError) -> Self {
         NodeRefusal::BadOffer {
-            member,
-            fault: fault.as_str().to_owned(),
-            detail,
+            member: error.member,
+            fault: error.fault.as_str().to_owned(),
+            detail: error.detail,
         }
         .into()
     }

@@ -16,6 +16,7 @@ use tokio::sync::{Mutex, watch};
 /// The state that the control API and the page check before they answer.
 #[derive(Default)]
 pub struct Gate {
+    /// The connected assistants.
     pub agents: watch::Sender<Vec<AgentId>>,
     /// The [`fingerprint`] of the vault that the engine was opened with.
     pub vault: OnceLock<[u8; 16]>,

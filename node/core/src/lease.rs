@@ -1,4 +1,4 @@
-//! Says whether a node may answer or send anything, which on PostgreSQL depends on its shard's
+//! Decides whether a node may answer or send anything, which on PostgreSQL depends on its shard's
 //! lease.
 //!
 //! ```text
@@ -6,9 +6,9 @@
 //!                                 └──▶ ended: fenced, gone back in time, or released
 //! ```
 //!
-//! Whoever has a caller asks [`Lease::confirm`] and refuses at once. Background work waits in
-//! [`Lease::held`]. A node with a local store always holds its lease, and none of these calls costs
-//! it anything.
+//! A request handler calls [`Lease::confirm`], and refuses at once if that fails. Background work
+//! waits in [`Lease::held`]. A node with a local store always holds its lease, and none of these
+//! calls costs it anything.
 
 use std::{
     sync::{Arc, Mutex},
@@ -68,14 +68,14 @@ impl Lease {
         })))
     }
 
-    /// Notes that the database has answered this standby.
+    /// Records that the database has answered this standby.
     pub fn note_watched(&self) {
         if let Some(shared) = &self.0 {
             *locked(&shared.watched) = Instant::now();
         }
     }
 
-    /// Notes that the engine is open after a takeover, and wakes all that waited for it.
+    /// Marks the engine as open after a takeover, and wakes all that waited for it.
     pub fn begin(&self) {
         if let Some(shared) = &self.0 {
             shared.stage.send_replace(Stage::Writer);
@@ -86,11 +86,13 @@ impl Lease {
     /// been told to stop.
     pub async fn release(&self) {
         let Some(shared) = &self.0 else { return };
-        let _answered = shared
+
+        let _no_pending_changes = shared
             .environment
             .timeout(RELEASE_WITHIN, shared.changing.write())
             .await;
         shared.stage.send_replace(Stage::Released);
+
         let shard = Arc::clone(&shared.shard);
         let released = shared.environment.blocking(move || {
             shard.release();
@@ -100,7 +102,7 @@ impl Lease {
         let _ = shared.environment.timeout(RELEASE_WITHIN, released).await;
     }
 
-    /// Says without waiting whether this node may answer now.
+    /// Checks without waiting whether this node may answer now.
     ///
     /// # Errors
     /// One of [`REFUSALS`], which all have the code `Unreachable`.
@@ -124,17 +126,20 @@ impl Lease {
     pub async fn held(&self) -> bool {
         let Some(shared) = &self.0 else { return true };
         let mut stage = shared.stage.subscribe();
-        while stage
-            .wait_for(|stage| *stage != Stage::Standby)
-            .await
-            .is_ok_and(|stage| *stage == Stage::Writer)
-        {
+        loop {
+            let is_writer = stage
+                .wait_for(|stage| *stage != Stage::Standby)
+                .await
+                .is_ok_and(|stage| *stage == Stage::Writer);
+            if !is_writer {
+                return false;
+            }
+
             if shared.shard.holds_lease() || !shared.shard.is_writer() {
                 return shared.shard.is_writer();
             }
             shared.environment.sleep(POLL_EVERY).await;
         }
-        false
     }
 
     /// Returns the refusal of [`Lease::confirm`], as soon as there is one.
@@ -148,11 +153,11 @@ impl Lease {
             if let Err(failure) = self.confirm() {
                 return failure;
             }
-            let left = shared
+            let remaining = shared
                 .shard
                 .lease_length()
                 .saturating_sub(self.silent_for().unwrap_or_default());
-            let _ = shared.environment.timeout(left, stage.changed()).await;
+            let _ = shared.environment.timeout(remaining, stage.changed()).await;
         }
     }
 
@@ -198,7 +203,7 @@ impl Lease {
             .or_else(|| self.is_standby().then(watched))
     }
 
-    /// The same time, if it is longer than a lease.
+    /// [`Self::silent_for`], if it is at least as long as a lease.
     #[must_use]
     pub fn awaits_database_for(&self) -> Option<Duration> {
         let length = self.0.as_ref()?.shard.lease_length();
@@ -211,7 +216,7 @@ impl Lease {
         self.0.as_ref()?.shard.ended()
     }
 
-    /// Whether the shard has what its company shares.
+    /// Whether the shard has the latest of the items that its company's shards share.
     pub fn is_current(&self) -> bool {
         self.0
             .as_ref()
@@ -220,24 +225,28 @@ impl Lease {
 
     /// Blocks the engine's thread until the lease is held, even before [`Lease::begin`].
     pub fn renew(&self) -> Result<(), Ended> {
-        self.0
-            .as_ref()
-            .map_or(Ok(()), |shared| shared.shard.confirm_lease())
+        match &self.0 {
+            Some(shared) => shared.shard.confirm_lease(),
+            None => Ok(()),
+        }
     }
 }
 
 /// What a [`Lease`] needs of a shard. The store implements it.
 pub trait LeasedShard: Send + Sync {
+    /// How long one confirmation by the database lasts.
     fn lease_length(&self) -> Duration;
+    /// The shard's number within its company.
     fn number(&self) -> u8;
     /// Whether this node has taken the shard over, and has not lost it.
     fn is_writer(&self) -> bool;
     /// Whether the database has confirmed that within the length of a lease.
     fn holds_lease(&self) -> bool;
-    /// Whether the shard has what its company shares.
+    /// Whether the shard has the latest of the items that its company's shards share.
     fn is_current(&self) -> bool;
     /// The time since a writer's last confirmed commit began.
     fn unconfirmed_for(&self) -> Option<Duration>;
+    /// Why this node is done with the shard, if it is.
     fn ended(&self) -> Option<Ended>;
     /// Blocks until the lease is held.
     fn confirm_lease(&self) -> Result<(), Ended>;

@@ -68,7 +68,7 @@ pub const FILES_WANTED: u64 = 4_096;
 /// How long the engine waits for a free file descriptor. Silent strangers are disconnected sooner
 /// than that.
 pub const FILES_AWAITED: Duration = Duration::from_secs(15);
-/// One part in this many of the disk is kept for the owner. While less is free, each peer has a
+/// One part in this many of the disk is reserved for the owner. While less is free, each peer has a
 /// small quota.
 pub const ROOM_KEPT_SHARE: u64 = 20;
 /// The least space kept for the owner. It is several times the writes in flight when a shortage is

@@ -24,7 +24,7 @@ impl LogLimiter {
         self.times += 1;
         if self
             .logged_at
-            .is_some_and(|at| now.saturating_duration_since(at) < INTERVAL)
+            .is_some_and(|logged_at| now.saturating_duration_since(logged_at) < INTERVAL)
         {
             return None;
         }

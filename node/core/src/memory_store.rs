@@ -81,7 +81,10 @@ pub fn scan_start(prefix: &[u8], after: Option<&[u8]>) -> Vec<u8> {
     }
 }
 
-/// Panics on a key in the reserved table. That is a bug, and the row would be misread later.
+/// Checks that a batch leaves the reserved table alone.
+///
+/// # Panics
+/// If it does not. That is a bug, and the row would be misread later.
 pub fn refuse_reserved(batch: &Batch) {
     assert!(
         batch

@@ -43,17 +43,19 @@ impl Metrics {
         self.0.register(name, help, ConstGauge::new(signed(value)));
     }
 
-    /// Adds such a number for each word of a label.
+    /// Adds such a number for each value of a label.
     pub fn gauges(
         &mut self,
         name: &'static str,
         help: &'static str,
         label: &'static str,
-        of: &[(&'static str, u64)],
+        values: &[(&'static str, u64)],
     ) {
         let family = Family::<Labels, Gauge>::default();
-        for (word, value) in of {
-            family.get_or_create(&[(label, *word)]).set(signed(*value));
+        for (label_value, value) in values {
+            family
+                .get_or_create(&[(label, *label_value)])
+                .set(signed(*value));
         }
         self.0.register(name, help, family);
     }
@@ -63,10 +65,10 @@ impl Metrics {
         &mut self,
         name: &'static str,
         help: &'static str,
-        of: impl Iterator<Item = (u8, u64)>,
+        values: impl Iterator<Item = (u8, u64)>,
     ) {
         let family = Family::<[(&'static str, u32); 1], Gauge>::default();
-        for (shard, value) in of {
+        for (shard, value) in values {
             family
                 .get_or_create(&[("shard", shard.into())])
                 .set(signed(value));
@@ -79,17 +81,19 @@ impl Metrics {
         self.0.register(name, help, ConstCounter::new(value));
     }
 
-    /// Adds a count since the start for each word of a label. Its name gets the suffix `_total`.
+    /// Adds a count since the start for each value of a label. Its name gets the suffix `_total`.
     pub fn totals(
         &mut self,
         name: &'static str,
         help: &'static str,
         label: &'static str,
-        of: &[(&'static str, u64)],
+        values: &[(&'static str, u64)],
     ) {
         let family = Family::<Labels, Counter>::default();
-        for (word, value) in of {
-            family.get_or_create(&[(label, *word)]).inc_by(*value);
+        for (label_value, value) in values {
+            family
+                .get_or_create(&[(label, *label_value)])
+                .inc_by(*value);
         }
         self.0.register(name, help, family);
     }
@@ -102,9 +106,9 @@ impl Metrics {
     /// The whole answer.
     #[must_use]
     pub fn text(&self) -> String {
-        let mut all = String::new();
-        text::encode(&mut all, &self.0).expect("writing to a string does not fail");
-        all
+        let mut encoded = String::new();
+        text::encode(&mut encoded, &self.0).expect("writing to a string does not fail");
+        encoded
     }
 
     /// The whole answer, with these counts before those of another one.

@@ -11,12 +11,12 @@ use crate::failure::{Failure, NodeRefusal};
 #[must_use]
 pub fn own_name(text: &str) -> Option<String> {
     let name: String = text.trim().nfc().collect();
-    let is_one =
+    let is_valid =
         (1..=PETNAME_MAX_BYTES).contains(&name.len()) && !name.chars().any(char::is_control);
-    is_one.then_some(name)
+    if is_valid { Some(name) } else { None }
 }
 
-/// Like [`own_name`], and refuses a name that peers could not use as our petname.
+/// Like [`own_name`], but also rejects a name that peers could not use as our petname.
 pub fn node_name(name: &str) -> Result<String, Failure> {
     let name = own_name(name).filter(|name| is_own_name(name));
     Ok(name.ok_or(NodeRefusal::BadName {

@@ -9,34 +9,36 @@ use crate::{
     limits::PASSPHRASE_MAX_BYTES,
 };
 
-/// Whether it is short, repetitive, or little more than one of the commonest choices. A thief of
-/// the vault's file tries those first.
+/// The most common choices, which a thief of the vault's file tries first.
+const COMMON_WORDS: [&str; 8] = [
+    "password",
+    "passphrase",
+    "motdepasse",
+    "qwerty",
+    "azerty",
+    "abcdef",
+    "123456",
+    "654321",
+];
+
+/// Whether a passphrase is short, repetitive, or little more than one of the most common choices.
 #[must_use]
 pub fn is_weak(passphrase: &str) -> bool {
-    const COMMON: [&str; 8] = [
-        "password",
-        "passphrase",
-        "motdepasse",
-        "qwerty",
-        "azerty",
-        "abcdef",
-        "123456",
-        "654321",
-    ];
-    let lower = Zeroizing::new(passphrase.to_lowercase());
-    let without = |rest: Zeroizing<String>, word: &&str| Zeroizing::new(rest.replace(word, ""));
-    let rest = COMMON.iter().fold(lower.clone(), without);
-    let is_sequence = lower
+    let lowercase = Zeroizing::new(passphrase.to_lowercase());
+    let mut uncommon_part = lowercase.clone();
+    for word in COMMON_WORDS {
+        uncommon_part = Zeroizing::new(uncommon_part.replace(word, ""));
+    }
+
+    let is_short = lowercase.chars().count() < 10;
+    let is_repetitive = lowercase.chars().collect::<BTreeSet<_>>().len() < 5;
+    let is_sequence = lowercase
         .as_bytes()
         .windows(2)
         .all(|pair| pair[0].abs_diff(pair[1]) == 1);
-    let is_common = rest.len() < lower.len() && rest.chars().count() < 6;
-    let is_number = lower.len() < 20 && lower.bytes().all(|letter| letter.is_ascii_digit());
-    lower.chars().count() < 10
-        || BTreeSet::from_iter(lower.chars()).len() < 5
-        || is_sequence
-        || is_common
-        || is_number
+    let is_common = uncommon_part.len() < lowercase.len() && uncommon_part.chars().count() < 6;
+    let is_number = lowercase.len() < 20 && lowercase.bytes().all(|byte| byte.is_ascii_digit());
+    is_short || is_repetitive || is_sequence || is_common || is_number
 }
 
 /// A new random passphrase that is strong enough.
@@ -60,6 +62,7 @@ pub fn checked(passphrase: Zeroizing<String>) -> Result<Zeroizing<String>, Failu
     }
 }
 
+/// Whether it has from 1 to [`PASSPHRASE_MAX_BYTES`] bytes.
 #[must_use]
 pub fn has_valid_length(passphrase: &str) -> bool {
     (1..=PASSPHRASE_MAX_BYTES).contains(&passphrase.len())

@@ -37,12 +37,13 @@ pub const RENEWS_MARKET_BACKUP: &str = "market-backup/renewed";
 /// cancelled since.
 const DROPPED: [&str; 3] = ["retries/not-restored", "move_agreed", RENEWS_MARKET_BACKUP];
 
-/// Reads a backup's header.
+/// Reads a backup's header. `path` names the input in error messages.
 pub fn read_backup<R: Read>(input: R, path: &str) -> Result<ClosedBackup<R>, Failure> {
     ClosedBackup::read(input).map_err(|error| read_failure(path, error))
 }
 
-/// Fetches the backup that a market keeps for these words. Returns it with that market's address.
+/// Fetches the backup that a market stores for this recovery phrase. Returns it with that market's
+/// address.
 pub async fn fetch_backup(
     environment: &'static dyn Environment,
     market: &str,
@@ -52,24 +53,22 @@ pub async fn fetch_backup(
     let key = Phrase::parse(words)
         .map_err(NodeRefusal::bad_phrase)?
         .backup_key();
-    let client = Client::new(
-        environment,
-        &MarketAccess {
-            url: url.clone(),
-            named_by: NamedBy::Us { proxy: None },
-        },
-    );
+    let access = MarketAccess {
+        url: url.clone(),
+        named_by: NamedBy::Us { proxy: None },
+    };
+    let client = Client::new(environment, &access);
+
     let fetched = client
         .backup(&BoxSecret::of_backup(&key, &url))
         .await
         .map_err(|error| error.at(&url))?;
 
-    Ok((
-        fetched.ok_or_else(|| NodeRefusal::NoMarketBackup {
-            market: url.to_string(),
-        })?,
-        url.to_string(),
-    ))
+    let market = url.to_string();
+    match fetched {
+        Some(backup) => Ok((backup, market)),
+        None => Err(NodeRefusal::NoMarketBackup { market }.into()),
+    }
 }
 
 /// A backup whose vault is open, and whose rows are still to be read.
@@ -82,14 +81,15 @@ pub struct Opened<R> {
 }
 
 impl<R: Read> Opened<R> {
-    /// Opens it with the words as they were typed.
+    /// Opens a backup and its vault with the recovery phrase as it was typed.
     pub fn new(backup: ClosedBackup<R>, path: String, words: &str) -> Result<Self, Failure> {
         let phrase = Phrase::parse(words).map_err(NodeRefusal::bad_phrase)?;
-        let unread = |error: ReadError| read_failure(&path, error);
-        let OpenBackup { about, vault, rows } = backup.open(&phrase).map_err(unread)?;
+        let to_failure = |error: ReadError| read_failure(&path, error);
+        let OpenBackup { about, vault, rows } = backup.open(&phrase).map_err(to_failure)?;
+
         let vault = Vault::read(&vault).map_err(|error| match error {
-            VaultError::Damaged => unread(ReadError::Damaged),
-            VaultError::Newer { version } => unread(ReadError::Newer {
+            VaultError::Damaged => to_failure(ReadError::Damaged),
+            VaultError::Newer { version } => to_failure(ReadError::Newer {
                 version: version.into(),
             }),
         })?;
@@ -98,7 +98,7 @@ impl<R: Read> Opened<R> {
             UnlockError::TooLittleMemory { kib } => {
                 NodeRefusal::TooLittleMemory { kib: kib.into() }.into()
             }
-            UnlockError::Wrong | UnlockError::Damaged => unread(ReadError::Damaged),
+            UnlockError::Wrong | UnlockError::Damaged => to_failure(ReadError::Damaged),
         })?;
         Ok(Self {
             about,
@@ -116,55 +116,59 @@ impl<R: Read> Opened<R> {
         clock: impl FnOnce() -> Now,
         rng: &mut dyn CryptoRng,
     ) -> Result<Waiting, Failure> {
+        self.copy_rows(store)?;
+        store.check()?;
+
+        let vault = &self.vault;
+        let kind = self.about.kind.into_kind();
+        let now = clock();
+        let begun = step_by_step(store, |view, after| {
+            incarnation::begin(view, vault, kind, now, rng, after)
+        });
+        if let Err(StoreFault::Older) = begun {
+            return Err(read_failure(&self.path, ReadError::Older));
+        }
+        begun?;
+
+        let mut tx = Tx::new(store, vault, rng, now);
+        for name in DROPPED {
+            tx.delete(&Key::meta(name));
+        }
+        let (writes, _) = tx.finish();
+        store.commit(&writes)?;
+
+        Ok(review::waiting(&Tx::new(store, vault, rng, now))?)
+    }
+
+    /// Commits the backup's rows in batches of bounded size.
+    fn copy_rows(&mut self, store: &mut dyn Store) -> Result<(), Failure> {
+        let to_failure = |error| read_failure(&self.path, error);
         let mut batch = Batch::new();
-        while let Some((key, value)) = self
-            .rows
-            .next_row()
-            .map_err(|error| read_failure(&self.path, error))?
-        {
+        while let Some((key, value)) = self.rows.next_row().map_err(to_failure)? {
             let size_bytes = batch.size_bytes() + key.len() + value.len();
-            if !batch.is_empty()
-                && (size_bytes > BATCH_MAX_BYTES || batch.len() == RESTORE_WRITES_MAX)
-            {
+            let is_full = size_bytes > BATCH_MAX_BYTES || batch.len() == RESTORE_WRITES_MAX;
+            if is_full && !batch.is_empty() {
                 store.commit(&std::mem::take(&mut batch))?;
             }
             batch.put(key, value);
         }
-
-        store.commit(&batch).and_then(|()| store.check())?;
-        let vault = &self.vault;
-        let kind = self.about.kind.into_kind();
-        let now = clock();
-        match step_by_step(store, |view, after| {
-            incarnation::begin(view, vault, kind, now, rng, after)
-        }) {
-            Err(StoreFault::Older) => return Err(read_failure(&self.path, ReadError::Older)),
-            begun => begun?,
-        }
-
-        let mut tx = Tx::new(store, vault, rng, now);
-        DROPPED
-            .into_iter()
-            .for_each(|name| tx.delete(&Key::meta(name)));
-        let (writes, _) = tx.finish();
-        store.commit(&writes)?;
-        Ok(review::waiting(&Tx::new(store, vault, rng, now))?)
+        Ok(store.commit(&batch)?)
     }
 }
 
 /// Commits one step after another, until a step returns no cursor.
-pub fn step_by_step<At>(
+pub fn step_by_step<Cursor>(
     store: &mut dyn Store,
-    mut step: impl FnMut(&dyn View, Option<At>) -> Result<(Batch, Option<At>), StoreFault>,
+    mut step: impl FnMut(&dyn View, Option<Cursor>) -> Result<(Batch, Option<Cursor>), StoreFault>,
 ) -> Result<(), StoreFault> {
-    let mut after = None;
+    let mut cursor = None;
     loop {
-        let (writes, next) = step(&*store, after)?;
+        let (writes, next) = step(&*store, cursor)?;
         store.commit(&writes)?;
-        match next {
-            Some(_) => after = next,
-            None => return Ok(()),
+        if next.is_none() {
+            return Ok(());
         }
+        cursor = next;
     }
 }
 

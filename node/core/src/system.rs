@@ -39,6 +39,7 @@ pub trait System: Send + Sync {
         TimeZone::system()
     }
 
+    /// The timers, tasks and HTTP of this node.
     fn environment(&self) -> &'static dyn Environment;
 }
 
@@ -69,14 +70,14 @@ pub trait Environment: Send + Sync + 'static {
     fn spawn_blocking(&self, work: Box<dyn FnOnce() + Send>);
 
     /// Fetches the body at `url`. `max_bytes` counts the bytes after decompression. A redirect is
-    /// followed only within the origin, or to one of those in `via`, such as
+    /// followed only within the origin, or to one of those in `redirect_origins`, such as
     /// `https://files.example`.
     fn fetch<'a>(
         &self,
         url: &'a str,
-        via: &'a [&str],
+        redirect_origins: &'a [&str],
         max_bytes: u64,
-        within: Duration,
+        timeout: Duration,
         reach: Reach,
     ) -> BoxFuture<'a, Result<Vec<u8>, WebError>>;
 
@@ -94,10 +95,10 @@ impl dyn Environment {
     /// The output of `work`, or `None` if it is not there within this time from the call.
     pub fn timeout<F: Future>(
         &self,
-        within: Duration,
+        timeout: Duration,
         work: F,
     ) -> impl Future<Output = Option<F::Output>> + use<F> {
-        let elapsed = self.sleep(within);
+        let elapsed = self.sleep(timeout);
         async {
             tokio::select! {
                 biased;
@@ -112,8 +113,8 @@ impl dyn Environment {
         &self,
         work: impl FnOnce() -> Result<T, Failure> + Send + 'static,
     ) -> Result<T, Failure> {
-        let (done, outcome) = oneshot::channel();
-        self.spawn_blocking(Box::new(move || drop(done.send(work()))));
+        let (sender, outcome) = oneshot::channel();
+        self.spawn_blocking(Box::new(move || drop(sender.send(work()))));
         outcome.await.unwrap_or_else(|_| Err(task_failed()))
     }
 
@@ -123,15 +124,15 @@ impl dyn Environment {
         &self,
         work: impl Future<Output = Result<T, Failure>> + Send + 'static,
     ) -> Result<T, Failure> {
-        let (done, outcome) = oneshot::channel();
-        self.spawn(Box::pin(async move { drop(done.send(work.await)) }));
+        let (sender, outcome) = oneshot::channel();
+        self.spawn(Box::pin(async move { drop(sender.send(work.await)) }));
         outcome.await.unwrap_or_else(|_| Err(task_failed()))
     }
 }
 
-/// Waits until a stage is reached or its sender is dropped.
-pub async fn reached(mut stage: watch::Receiver<bool>) {
-    let _ = stage.wait_for(|reached| *reached).await;
+/// Waits until a flag is set or its sender is dropped.
+pub async fn reached(mut flag: watch::Receiver<bool>) {
+    let _ = flag.wait_for(|is_set| *is_set).await;
 }
 
 /// Restores the type of a command's output.
@@ -148,10 +149,10 @@ fn task_failed() -> Failure {
     .into()
 }
 
-/// Runs `work` until it ends or the stage is reached.
-pub async fn until_reached(stage: watch::Receiver<bool>, work: impl Future) {
+/// Runs `work` until it ends or the flag is set.
+pub async fn until_reached(flag: watch::Receiver<bool>, work: impl Future) {
     tokio::select! {
         _ = work => {}
-        () = reached(stage) => {}
+        () = reached(flag) => {}
     }
 }

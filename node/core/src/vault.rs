@@ -20,8 +20,12 @@ pub enum Key {
 
 impl Key {
     /// Unlocks a vault. A passphrase blocks the thread for a quarter of a second.
+    ///
+    /// # Errors
+    /// If the secret is wrong or of the wrong kind, if the vault is damaged, or if there is too
+    /// little memory to check a passphrase.
     pub fn open(&self, locked: &LockedVault) -> Result<Vault, Failure> {
-        let (opened, wrong) = match self {
+        let (opened, refusal_if_wrong) = match self {
             Self::Passphrase(_) if locked.protection() == ProtectionKind::None => {
                 return Err(NodeRefusal::NoPassphraseSet {}.into());
             }
@@ -41,8 +45,9 @@ impl Key {
             }
             Self::None => (locked.unlock_open(), NodeRefusal::VaultDamaged {}),
         };
+
         opened.map_err(|error| match error {
-            UnlockError::Wrong => wrong.into(),
+            UnlockError::Wrong => refusal_if_wrong.into(),
             UnlockError::Damaged => NodeRefusal::VaultDamaged {}.into(),
             UnlockError::TooLittleMemory { kib } => {
                 NodeRefusal::TooLittleMemory { kib: kib.into() }.into()
@@ -65,12 +70,11 @@ pub fn read(bytes: &[u8]) -> Result<LockedVault, Failure> {
 /// Sets the vault's passphrase, or none. Takes a quarter of a second.
 pub fn protect(vault: &mut Vault, passphrase: Option<&Zeroizing<String>>, rng: &mut dyn CryptoRng) {
     let normalized = passphrase.map(normalized);
-    vault.set_passphrase(
-        normalized.as_ref().map_or(Protection::None, |text| {
-            Protection::Passphrase(text.as_bytes())
-        }),
-        rng,
-    );
+    let protection = match &normalized {
+        Some(text) => Protection::Passphrase(text.as_bytes()),
+        None => Protection::None,
+    };
+    vault.set_passphrase(protection, rng);
 }
 
 /// Normalises a passphrase to NFC, so that every keyboard gives the same bytes.

@@ -1,4 +1,4 @@
-//! The person's own assistants, which borrow as companies do.
+//! The person's own AI assistants, which ask for and receive grants as companies do.
 
 pub mod preferences;
 pub(crate) mod routes;

@@ -9,7 +9,7 @@ use tokio::runtime::{Builder, Handle, Runtime};
 /// With two threads, one connection's long task does not block the others.
 const THREADS: usize = 2;
 
-/// The threads. They end when this is dropped.
+/// A runtime on low-priority threads, which end when this is dropped.
 #[derive(Debug)]
 pub struct Background(Option<Runtime>);
 

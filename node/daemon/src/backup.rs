@@ -18,6 +18,7 @@ use crate::{HasNode, daily_backups::schedule};
 /// How much of the file is read and sent at once.
 const PIECE_BYTES: usize = 64 * 1024;
 
+/// The route that downloads a backup.
 pub fn routes() -> Routes {
     routes!("node", [backup])
 }
@@ -28,30 +29,37 @@ async fn backup(api: Api, _: DownloadBackup) -> Reply<Response> {
         api.run(allod_protocol::sharing::audit::Exported).await?;
     }
 
-    let made = api.node().backup().await?;
+    let backup_file = api.node().backup().await?;
     let headers = [
         (CONTENT_TYPE.as_str(), "application/octet-stream".to_owned()),
-        (CONTENT_LENGTH.as_str(), made.size_bytes.to_string()),
-        (BACKUP_RECORDS_HEADER, made.about.records.to_string()),
-        (BACKUP_TIME_HEADER, known_time(made.about.at)),
+        (CONTENT_LENGTH.as_str(), backup_file.size_bytes.to_string()),
+        (BACKUP_RECORDS_HEADER, backup_file.about.records.to_string()),
+        (BACKUP_TIME_HEADER, known_time(backup_file.about.at)),
     ];
 
     // After an error the connection breaks off, so the caller sees that something is missing.
-    let at = made.about.at;
-    let state = (File::from_std(made.file), made.size_bytes, api, permit);
+    let at = backup_file.about.at;
+    let download = (
+        File::from_std(backup_file.file),
+        backup_file.size_bytes,
+        api,
+        permit,
+    );
     let pieces = stream::try_unfold(
-        state,
-        move |(mut file, left_bytes, api, permit)| async move {
+        download,
+        move |(mut file, remaining_bytes, api, permit)| async move {
             let mut piece = Vec::with_capacity(PIECE_BYTES);
-            let count = file.read_buf(&mut piece).await? as u64;
-            if count > 0 && count == left_bytes {
-                // The backup is good even if its time can't be noted.
+            let read_bytes = file.read_buf(&mut piece).await? as u64;
+            if read_bytes == 0 {
+                return std::io::Result::Ok(None);
+            }
+
+            if read_bytes == remaining_bytes {
+                // The backup is good even if its time can't be recorded.
                 let _ = schedule::note(&api, at).await;
             }
-            std::io::Result::Ok(
-                (count > 0)
-                    .then_some((piece, (file, left_bytes.saturating_sub(count), api, permit))),
-            )
+            let remaining_bytes = remaining_bytes.saturating_sub(read_bytes);
+            Ok(Some((piece, (file, remaining_bytes, api, permit))))
         },
     );
     Ok((headers, Body::from_stream(pieces)).into_response())

@@ -102,27 +102,27 @@ impl Listening {
         self.bound.subscribe()
     }
 
-    /// Waits until the addresses satisfy `wanted`, or the time is up.
-    pub async fn until(&self, wanted: impl Fn(&[String]) -> bool, at_most: Duration) {
+    /// Waits until the listen addresses satisfy `is_ready`, or the time is up.
+    pub async fn until(&self, is_ready: impl Fn(&[String]) -> bool, at_most: Duration) {
         let mut changes = self.bound.subscribe();
-        let _ =
-            tokio::time::timeout(at_most, changes.wait_for(|addresses| wanted(addresses))).await;
+        let ready = changes.wait_for(|addresses| is_ready(addresses));
+        let _ = tokio::time::timeout(at_most, ready).await;
     }
 }
 
-/// The events that reach the engine in the order in which they came.
+/// A sequence of events that must reach the engine in the order of their arrival.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Lane {
     Link(Link),
     /// The kept messages in one peer's box.
     Posts(RelationshipId),
-    /// A failed dial lets the engine serve lent values, so it passes no kept message that may take
-    /// them back.
+    /// Failed dials. They let the engine serve lent values, so they must not overtake a kept
+    /// message that may revoke those.
     AfterPosts,
     Other,
 }
 
-/// What decides an event's turn.
+/// The properties of an event that decide its position in the fair queue.
 #[derive(Clone, Copy)]
 pub(crate) struct Arrival {
     pub lane: Lane,
@@ -154,18 +154,16 @@ impl Bridge {
         listening: Listening,
         couriers: Couriers,
     ) -> Self {
-        let (links, market_callers, requests) = Default::default();
-        let too_large = LogLimiter::default();
         Self {
             network,
             couriers,
             courier: None,
             listening,
-            links,
-            market_callers,
-            requests,
+            links: HashSet::new(),
+            market_callers: HashSet::new(),
+            requests: HashMap::new(),
             engine: 0,
-            too_large,
+            too_large: LogLimiter::default(),
         }
     }
 
@@ -180,7 +178,7 @@ impl Bridge {
         self.listening.told()
     }
 
-    /// Where an event of the network waits for its turn.
+    /// Finds the lane and the size of a network event.
     pub(crate) fn arrival(&self, event: &NetworkEvent) -> Arrival {
         let (lane, size_bytes) = match event {
             NetworkEvent::LinkUp { link, .. } | NetworkEvent::LinkDown { link } => {
@@ -196,7 +194,7 @@ impl Bridge {
         Arrival { lane, size_bytes }
     }
 
-    /// The same for an event of the courier.
+    /// Finds the lane and the size of a courier's event.
     pub(crate) fn courier_arrival(&self, event: &Event) -> Arrival {
         let (lane, size_bytes) = match event {
             Event::LinkUp { link, .. }
@@ -220,7 +218,7 @@ impl Bridge {
             .map_or(Lane::Other, Lane::Link)
     }
 
-    /// Passes an event of the courier on to the engine.
+    /// Updates the open requests and links for a courier's event, and returns it unchanged.
     pub(crate) fn courier_event(&mut self, event: Event) -> Event {
         match &event {
             Event::Answered { outbound_id, .. } | Event::Failed { outbound_id } => {
@@ -265,9 +263,10 @@ impl Bridge {
                     });
                 }
 
-                origin.map_or(Event::LinkUp { link, outbound_id }, |origin| {
-                    Event::Called { link, origin }
-                })
+                match origin {
+                    Some(origin) => Event::Called { link, origin },
+                    None => Event::LinkUp { link, outbound_id },
+                }
             }
             NetworkEvent::Reached { from } => {
                 self.listening.called_from.send_replace(Some(from));
@@ -283,10 +282,12 @@ impl Bridge {
             } => {
                 tracing::debug!(?reason, "a dial came to nothing");
                 let outbound_id = self.ours(outbound_id)?;
-                if self.tell_courier(Order::Dialled {
+                // A courier may still reach the peer through a market, so it reports the outcome.
+                let has_courier = self.tell_courier(Order::Dialled {
                     outbound_id,
                     is_up: false,
-                }) {
+                });
+                if has_courier {
                     return None;
                 }
                 Event::DialFailed { outbound_id }
@@ -359,6 +360,7 @@ impl Bridge {
                 addresses: addresses.clone(),
             });
         }
+
         self.courier
             .get_or_insert_with(|| self.couriers.start())
             .send(Order::Errand(errand));
@@ -377,12 +379,13 @@ impl Bridge {
         }
     }
 
-    /// Returns whether there is a courier to tell.
+    /// Sends an order to the courier. Returns `false` if there is none.
     fn tell_courier(&self, order: Order) -> bool {
-        self.courier
-            .as_ref()
-            .map(|courier| courier.send(order))
-            .is_some()
+        let Some(courier) = &self.courier else {
+            return false;
+        };
+        courier.send(order);
+        true
     }
 
     /// Closes all links and unsubscribes from hints, after the engine was dropped.
@@ -397,9 +400,12 @@ impl Bridge {
         self.engine += 1;
     }
 
+    /// Removes the engine's number from an id. Returns `None` if an earlier engine created it.
     fn ours(&self, outbound_id: OutboundId) -> Option<OutboundId> {
-        (outbound_id.0 >> OUTBOUND_BITS == self.engine)
-            .then_some(OutboundId(outbound_id.0 & OUTBOUND_MASK))
+        if outbound_id.0 >> OUTBOUND_BITS != self.engine {
+            return None;
+        }
+        Some(OutboundId(outbound_id.0 & OUTBOUND_MASK))
     }
 
     /// Sends a command to the carrier of its link.
@@ -447,7 +453,8 @@ impl Bridge {
         if let NetworkCommand::Dial { outbound_id, .. }
         | NetworkCommand::Request { outbound_id, .. } = &mut command
         {
-            *outbound_id = OutboundId(self.engine << OUTBOUND_BITS | outbound_id.0 & OUTBOUND_MASK);
+            let tag = self.engine << OUTBOUND_BITS;
+            *outbound_id = OutboundId(tag | (outbound_id.0 & OUTBOUND_MASK));
         }
 
         if let NetworkCommand::Request {

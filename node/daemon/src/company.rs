@@ -36,7 +36,7 @@ const PUBLISHED_WITHIN: Duration = Duration::from_secs(60);
 /// How long a new shard's callers wait for the first shard, which may have been started at the same
 /// time.
 const FOUNDED_WITHIN: Duration = Duration::from_secs(10);
-/// The pause between two looks of a caller that waits.
+/// The interval at which a waiting caller polls.
 const PAUSE: Duration = Duration::from_millis(100);
 
 /// One node's part in its company. It does nothing on a local store.
@@ -49,14 +49,15 @@ pub struct Company {
 
 #[derive(Default)]
 struct Progress {
-    /// How many rounds had been asked for when the last one began, and the company's version at its
-    /// end.
-    answered: (u64, i64),
+    /// How many rounds had been requested when the last finished round began.
+    requests_served: u64,
+    /// The company's version at the end of that round.
+    version: i64,
     /// Whether the first shard has yet to publish what the company had before it was moved.
     awaits_first_shard: bool,
-    /// How often another shard's change won against ours, and that count after each item's last
-    /// loss.
+    /// How often another shard's change has won against ours.
     losses: u64,
+    /// For each item that lost a conflict, the count of conflicts after its last loss.
     lost: BTreeMap<String, u64>,
     /// Why no round ends, if waiting won't help.
     damage: Option<Failure>,
@@ -100,7 +101,7 @@ impl Company {
         }
 
         let changed = ChangedNames::default();
-        let losses = self.progress.borrow().losses;
+        let conflicts_before = self.progress.borrow().losses;
         let answer = node
             .engine
             .run_erased(command.noting(Arc::clone(&changed)))
@@ -114,11 +115,9 @@ impl Company {
             .await
             .ok_or(NodeRefusal::CompanyUnconfirmed {})?;
         let is_lost = |name: &&String| {
-            self.progress
-                .borrow()
-                .lost
-                .get(*name)
-                .is_some_and(|at| *at > losses)
+            let progress = self.progress.borrow();
+            let last_conflict = progress.lost.get(*name);
+            last_conflict.is_some_and(|count| *count > conflicts_before)
         };
 
         if let Some(name) = names.iter().find(is_lost) {
@@ -147,51 +146,55 @@ impl Company {
             if self.progress.borrow().awaits_first_shard && began.elapsed() > FOUNDED_WITHIN {
                 return Err(NodeRefusal::CompanyNotShared {}.into());
             }
+
             sleep(PAUSE).await;
             let damage = self.progress.borrow().damage.clone();
-            damage.map_or(Ok(()), Err)?;
+            if let Some(failure) = damage {
+                return Err(failure);
+            }
         }
         Ok(())
     }
 
     /// Waits for a round that begins from now on. Returns the company's version after it.
     async fn round(&self) -> Option<i64> {
-        let mut turn = 0;
+        let mut request_number = 0;
         let mut progress = self.progress.subscribe();
-        self.asked.send_modify(|asked| {
-            *asked += 1;
-            turn = *asked;
+        self.asked.send_modify(|requested| {
+            *requested += 1;
+            request_number = *requested;
         });
-        let done = timeout(
-            PUBLISHED_WITHIN,
-            progress.wait_for(|progress| progress.answered.0 >= turn),
-        )
-        .await;
-        Some(done.ok()?.ok()?.answered.1)
+
+        let served = progress.wait_for(|progress| progress.requests_served >= request_number);
+        match timeout(PUBLISHED_WITHIN, served).await {
+            Ok(Ok(progress)) => Some(progress.version),
+            Ok(Err(_)) | Err(_) => None,
+        }
     }
 }
 
 /// Waits until no other shard serves without this version. After [`CURRENT_FOR`] none does,
-/// whatever it has told.
+/// whatever it has reported.
 async fn spread(shard: &Arc<Shard>, version: i64) {
-    // A writer that seems down may get its lease back at once, and still go by a look from before
-    // this version.
-    let lacks = |Member { row, .. }: &Member| {
+    // A writer that seems down may get its lease back at once, and still rely on what it read
+    // before this version.
+    let is_behind = |Member { row, .. }: &Member| {
         row.writer.is_some() && row.shard != shard.number() && row.notice.company_version < version
     };
-    let spreading = async {
+    let all_caught_up = async {
         loop {
             let members = shard.members();
-            if !members.is_empty() && !members.iter().any(lacks) {
+            if !members.is_empty() && !members.iter().any(is_behind) {
                 return;
             }
             sleep(PAUSE).await;
             let _ = look(shard).await;
         }
     };
-    let _ = timeout(CURRENT_FOR, spreading).await;
+    let _ = timeout(CURRENT_FOR, all_caught_up).await;
 }
 
+/// Reads the state of the company and of its shards from the database.
 async fn look(shard: &Arc<Shard>) -> Result<(), Failure> {
     let shard = Arc::clone(shard);
     blocking(move || Ok(shard.look()?)).await

@@ -33,23 +33,25 @@ impl Couriers {
         }
     }
 
-    /// Waits until the courier of an engine that ended has said its goodbyes, which takes at most a
+    /// Waits until the courier of a stopped engine has closed its links, which takes at most a
     /// second.
     pub async fn ended(&self) {
         let _ = timeout(2 * GOODBYE, self.running.closed()).await;
     }
 
+    /// Spawns a courier's task.
     pub(crate) fn start(&self) -> Courier {
-        let (orders_in, orders) = mpsc::unbounded_channel();
-        let (events_in, events) = mpsc::channel(EVENTS_WAITING);
+        let (order_sender, orders) = mpsc::unbounded_channel();
+        let (event_sender, events) = mpsc::channel(EVENTS_WAITING);
         let clients = self.clients.clone();
         let running = self.running.subscribe();
+
         self.runtime.spawn(async move {
-            serve(COMPUTER, clients, orders, events_in).await;
+            serve(COMPUTER, clients, orders, event_sender).await;
             drop(running);
         });
         Courier {
-            orders: orders_in,
+            orders: order_sender,
             events,
         }
     }

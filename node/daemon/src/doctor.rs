@@ -31,192 +31,221 @@ const SAMPLE: usize = 500;
 
 /// Runs all checks.
 pub async fn examine(node: &Node) -> Vec<Check> {
-    if node.shard.is_none() {
-        let disk = disk(
-            Space::under(&node.home),
-            Reserve::of(&node.home).held_bytes(),
-        );
-        return examine_serving(
-            node,
-            vec![vault(&node.vault_file), store(node).await, disk],
-            None,
-        )
-        .await;
+    if node.shard.is_some() {
+        return examine_shard(node).await;
     }
 
+    let disk = disk(
+        Space::under(&node.home),
+        Reserve::of(&node.home).held_bytes(),
+    );
+    let storage_checks = vec![vault(&node.vault_file), store(node).await, disk];
+    examine_serving(node, storage_checks, None).await
+}
+
+/// Runs the checks of a node whose store is in PostgreSQL.
+async fn examine_shard(node: &Node) -> Vec<Check> {
     let dir = node.home.clone();
     let settings = node.settings.clone();
-    let kept = blocking(move || Ok(shard::examine(&dir, &settings)))
+    let database_checks = blocking(move || Ok(shard::examine(&dir, &settings)))
         .await
         .unwrap_or_default();
 
-    // A standby has no engine, and a writer's engine waits while the database is away.
-    let serving = async {
-        let sample = node
-            .engine
-            .output(command::SomePeers {
-                after: None,
-                limit: SAMPLE + 1,
-            })
-            .await;
-        let sample = sample.ok().filter(|peers| peers.len() > SAMPLE);
-        let store = match sample {
-            Some(_) => Check::ok("store", "doctor-shard-sampled").number("count", SAMPLE as u64),
-            None => store(node).await,
-        };
-
-        examine_serving(
-            node,
-            [kept.clone(), vec![store]].concat(),
-            sample.as_ref().map(|peers| &peers[..SAMPLE]),
-        )
-        .await
-    };
-
+    // A standby has no engine, and a writer's engine waits while the database is unreachable.
     tokio::select! {
         biased;
         _ = node.lease.lapsed() => {}
-        checks = serving => return checks,
+        checks = examine_writer(node, database_checks.clone()) => return checks,
     }
-    let role = match node.lease.is_standby() {
-        true => Check::ok("node", "doctor-standby"),
-        false => Check::bad("node", "doctor-writer-waits"),
-    };
 
-    [
-        vec![home(&node.home)],
-        kept,
-        vec![clock(&node.home), memory(), role],
-    ]
-    .concat()
+    let role = if node.lease.is_standby() {
+        Check::ok("node", "doctor-standby")
+    } else {
+        Check::bad("node", "doctor-writer-waits")
+    };
+    let mut checks = vec![home(&node.home)];
+    checks.extend(database_checks);
+    checks.extend([clock(&node.home), memory(), role]);
+    checks
 }
 
-/// Runs the checks that ask the engine. `kept` are those about where its rows and keys are kept.
-/// With a `sample`, no other peer is examined.
-async fn examine_serving(node: &Node, kept: Vec<Check>, sample: Option<&[PeerView]>) -> Vec<Check> {
+/// Runs the checks of a shard that holds its lease, on a sample if it has many customers.
+async fn examine_writer(node: &Node, mut storage_checks: Vec<Check>) -> Vec<Check> {
+    let first_peers = command::SomePeers {
+        after: None,
+        limit: SAMPLE + 1,
+    };
+    match node.engine.output(first_peers).await {
+        Ok(peers) if peers.len() > SAMPLE => {
+            let sampled = Check::ok("store", "doctor-shard-sampled").number("count", SAMPLE as u64);
+            storage_checks.push(sampled);
+            examine_serving(node, storage_checks, Some(&peers[..SAMPLE])).await
+        }
+        _ => {
+            storage_checks.push(store(node).await);
+            examine_serving(node, storage_checks, None).await
+        }
+    }
+}
+
+/// Runs the checks that ask the engine, and lists them together with `storage_checks`. With a
+/// `sample`, no other peer is examined.
+async fn examine_serving(
+    node: &Node,
+    storage_checks: Vec<Check>,
+    sample: Option<&[PeerView]>,
+) -> Vec<Check> {
     let peers = match sample {
         Some(sample) => Some(sample.to_vec()),
         None => node.engine.output(command::Peers {}).await.ok(),
     };
-    let known = peers.as_deref().unwrap_or_default();
+    let known_peers = peers.as_deref().unwrap_or_default();
     let bound = node.listening();
+    let (reach, mut silent_markets) = node.reach().await;
+    let reachability = check_reachability(node, known_peers, bound, reach, &silent_markets);
+
+    // A company's silent markets are among the checks that it shares with Today and the metrics.
+    if node.settings.kind == KindWord::Vendor {
+        silent_markets.clear();
+    }
+
+    let mut checks = vec![home(&node.home)];
+    checks.extend(storage_checks);
+    checks.push(logs(node, sample).await);
+    checks.push(clock(&node.home));
+    checks.extend(reachability);
+    checks.extend(markets(&silent_markets, known_peers, reach));
+    checks.push(reached(peers.as_deref()));
+    checks.push(memory());
+
+    let mut checks: Vec<Check> = checks
+        .into_iter()
+        .flat_map(|check| with_concerns(check, known_peers))
+        .collect();
+    if sample.is_some() {
+        // This finding gives the total of peers, which a sample does not show.
+        checks.retain(|check| check.id != "doctor-peers-ok");
+    }
+    checks.extend(untold(known_peers, node.clock.now().wall));
+    checks
+}
+
+/// Checks whether peers can reach this node, at its `bound` addresses or through a market.
+fn check_reachability(
+    node: &Node,
+    peers: &[PeerView],
+    bound: Vec<String>,
+    reach: NodeReach,
+    silent_markets: &[MarketUrl],
+) -> Vec<Check> {
     let kind = node.settings.kind;
 
     // A company is never advised to take a port other than the one that it has, or had.
-    let told = known.iter().flat_map(|peer| &peer.told_addresses);
+    let advertised = peers.iter().flat_map(|peer| &peer.told_addresses);
     let port = port_of(&bound)
         .or_else(|| port_of(&node.settings.listen))
-        .or_else(|| port_of(told));
-    let port = port.unwrap_or_else(|| ports::free(&mut rng()));
-    let (reach, silent) = node.reach().await;
-    let reachability = match reach {
+        .or_else(|| port_of(advertised))
+        .unwrap_or_else(|| ports::free(&mut rng()));
+    let mut finding = match reach {
         NodeReach::Market => Check::ok("reachability", "doctor-listen-market"),
         NodeReach::Direct | NodeReach::None => listening(&bound, &node.announced(), kind, port),
     };
 
     // These two findings mean that no market of ours answers, so any other was named by an
     // invitation.
-    let has_named = known
+    let shares_other_market = peers
         .iter()
         .flat_map(|peer| &peer.markets)
-        .any(|market| !silent.contains(market));
-    let reachability = match reachability.id {
-        "doctor-listen-here" | "doctor-listen-nearby" if has_named => {
-            Check::ok("reachability", "doctor-listen-named")
-        }
-        _ => reachability,
-    };
-    let left = if kind == KindWord::Vendor {
-        left_behind(known, &[bound, node.announced()].concat())
+        .any(|market| !silent_markets.contains(market));
+    if shares_other_market && matches!(finding.id, "doctor-listen-here" | "doctor-listen-nearby") {
+        finding = Check::ok("reachability", "doctor-listen-named");
+    }
+
+    // Customers who know only an old address replace a finding that passes.
+    let moved = if kind == KindWord::Vendor {
+        left_behind(peers, &[bound, node.announced()].concat())
     } else {
         None
     };
-    let reachability = (!reachability.ok || left.is_none()).then_some(reachability);
-    let reachability = with_evidence(reachability, node.seen_from_outside(reach))
-        .into_iter()
-        .chain(left);
-
-    // A company's silent markets are among the checks that it shares with Today and the metrics.
-    let silent = if kind == KindWord::Vendor {
-        Vec::new()
+    let finding = if finding.ok && moved.is_some() {
+        None
     } else {
-        silent
+        Some(finding)
     };
-    let checks = [home(&node.home)]
-        .into_iter()
-        .chain(kept)
-        .chain([logs(node, sample).await, clock(&node.home)])
-        .chain(reachability)
-        .chain(markets(&silent, known, reach))
-        .chain([reached(peers.as_deref()), memory()]);
 
-    // That finding counts the peers "in all".
-    let is_true = |check: &Check| sample.is_none() || check.id != "doctor-peers-ok";
-    let checks = checks
-        .flat_map(|check| with_concerns(check, known))
-        .filter(is_true);
-    checks.chain(untold(known, node.clock.now().wall)).collect()
+    let mut checks = with_evidence(finding, node.seen_from_outside(reach));
+    checks.extend(moved);
+    checks
 }
 
 /// Adds what a company knows about calls from outside to the finding about its addresses.
 fn with_evidence(finding: Option<Check>, outside: Option<OutsideJson>) -> Vec<Check> {
     const NAME: &str = "reachability";
     let Some(outside) = outside else {
-        return Vec::from_iter(finding);
+        return finding.into_iter().collect();
     };
 
-    let router = outside
-        .router_problem()
-        .map(|why| Check::bad(NAME, "node-not-forwarded").text("why", why));
-    let mut evidence = Check::ok(NAME, outside.message());
-    evidence
-        .facts
-        .extend(outside.reached.map(|at| ("at", Fact::Time(at.0))));
-    let evidence = finding
-        .as_ref()
-        .is_some_and(|finding| finding.ok)
-        .then_some(evidence);
+    let mut checks = Vec::new();
+    if let Some(why) = outside.router_problem() {
+        checks.push(Check::bad(NAME, "node-not-forwarded").text("why", why));
+    }
+
+    let Some(finding) = finding else {
+        return checks;
+    };
+    if !finding.ok {
+        checks.push(finding);
+        return checks;
+    }
 
     // A finding that passes says that the address is untested, which it is not once a customer has
     // used it.
     let is_tested = outside.reached.is_some() && !outside.only_by_market;
-    let finding = finding
-        .filter(|finding| !(finding.ok && is_tested) || finding.id == "doctor-listen-market");
-    [router, finding, evidence].into_iter().flatten().collect()
+    if !is_tested || finding.id == "doctor-listen-market" {
+        checks.push(finding);
+    }
+
+    let mut evidence = Check::ok(NAME, outside.message());
+    if let Some(at) = outside.reached {
+        evidence.facts.push(("at", Fact::Time(at.0)));
+    }
+    checks.push(evidence);
+    checks
 }
 
 /// Adds the concerns about single peers to a check. They replace a check that passed.
 fn with_concerns(check: Check, peers: &[PeerView]) -> Vec<Check> {
     /// A company whose own clock is wrong would otherwise list all its customers.
     const NAMED_MAX: usize = 10;
-    let belongs_to = |concern: &Concern| match concern {
+    let check_name = |concern: &Concern| match concern {
         Concern::ClockAhead { .. } | Concern::ClockBehind { .. } => "clock",
         Concern::FalseClaim | Concern::OldKeys { .. } | Concern::Older | Concern::Newer => "peers",
         Concern::OverQuota => "disk",
     };
-    let all = peers
+    let concerns = peers
         .iter()
         .flat_map(|peer| peer.concerns.iter().map(|concern| (&peer.peer, concern)));
-    let mut found = Vec::new();
+    let mut findings = Vec::new();
 
-    for (peer, concern) in all
-        .filter(|(_, concern)| belongs_to(concern) == check.name)
+    for (peer, concern) in concerns
+        .filter(|(_, concern)| check_name(concern) == check.name)
         .take(NAMED_MAX)
     {
         let (id, count) = concern.line();
-        found.push(
+        findings.push(
             Check::bad(check.name, id)
                 .text("peer", peer)
                 .number("count", count),
         );
     }
 
-    if !check.ok || found.is_empty() {
-        found.insert(0, check);
+    if !check.ok || findings.is_empty() {
+        findings.insert(0, check);
     }
-    found
+    findings
 }
 
+/// Reads the whole store, and reports damage.
 async fn store(node: &Node) -> Check {
     const NAME: &str = "store";
     let state = node.engine.store().await;
@@ -237,13 +266,18 @@ async fn store(node: &Node) -> Check {
     }
 }
 
+/// Verifies the logs of the sampled peers, or of all.
 async fn logs(node: &Node, sample: Option<&[PeerView]>) -> Check {
     const NAME: &str = "logs";
+    // `None` stands for all peers at once.
+    let peer_ids = match sample {
+        Some(sample) => sample.iter().map(|peer| Some(peer.id.long())).collect(),
+        None => vec![None],
+    };
+
     let mut entries = 0;
     let mut gaps = Vec::new();
-    for peer in sample.map_or(vec![None], |sample| {
-        sample.iter().map(|peer| Some(peer.id.long())).collect()
-    }) {
+    for peer in peer_ids {
         match node.engine.output(view::Verify { peer }).await {
             Ok(verified) => {
                 entries += verified.entries;
@@ -260,6 +294,7 @@ async fn logs(node: &Node, sample: Option<&[PeerView]>) -> Check {
     Check::of_logs(entries, &gaps)
 }
 
+/// Checks that the addresses suit this kind of node. `port` is the one that the advice names.
 fn listening(bound: &[String], announced: &[String], kind: KindWord, port: u16) -> Check {
     const NAME: &str = "reachability";
     let bad = |id| Check::bad(NAME, id).number("port", port.into());
@@ -267,20 +302,20 @@ fn listening(bound: &[String], announced: &[String], kind: KindWord, port: u16) 
         return bad("doctor-listen-none");
     }
 
-    let told = if announced.is_empty() {
+    let advertised = if announced.is_empty() {
         bound
     } else {
         announced
     };
     match kind {
         // This is the default: a person's node dials companies itself.
-        KindWord::Person if only_here(told) => Check::ok(NAME, "doctor-listen-here"),
-        KindWord::Vendor if only_here(told) => bad("doctor-listen-local"),
+        KindWord::Person if only_here(advertised) => Check::ok(NAME, "doctor-listen-here"),
+        KindWord::Vendor if only_here(advertised) => bad("doctor-listen-local"),
         _ if only_here(bound) => bad("doctor-announce-local"),
         _ if any_public(announced) => {
-            Check::ok(NAME, "doctor-announce-public").text("addresses", told.join(", "))
+            Check::ok(NAME, "doctor-announce-public").text("addresses", advertised.join(", "))
         }
-        _ if any_public(told) => Check::ok(NAME, "doctor-listen-public"),
+        _ if any_public(advertised) => Check::ok(NAME, "doctor-listen-public"),
         KindWord::Person => Check::ok(NAME, "doctor-listen-nearby"),
         KindWord::Vendor => bad("doctor-listen-private"),
     }
@@ -288,138 +323,140 @@ fn listening(bound: &[String], announced: &[String], kind: KindWord, port: u16) 
 
 /// Reports offline customers who know none of the `present` addresses.
 fn left_behind(peers: &[PeerView], present: &[String]) -> Option<Check> {
-    let host = |address: &str| address.split('/').nth(2).map(str::to_owned);
-    let old_address = |peer: &PeerView| {
-        let first = peer.told_addresses.first()?;
-        // A container bridge's address stays the same when the machine moves, but no customer dials
-        // it.
-        let matters =
-            |told: &&String| host(told) == host(first) || any_public(std::slice::from_ref(told));
-        (!peer
-            .told_addresses
-            .iter()
-            .filter(matters)
-            .any(|told| present.contains(told)))
-        .then(|| first.clone())
-    };
-
-    let away = peers
-        .iter()
-        .filter(|peer| peer.state == PeerState::Paired && !peer.online);
-
     // Those who share a market with us need no address.
-    let away = away.filter(|peer| peer.markets.is_empty());
-    let old: Vec<String> = away.filter_map(old_address).collect();
-    let check = Check::bad("reachability", "doctor-moved").text("address", old.first()?);
-    Some(check.number("count", old.len() as u64))
+    let outdated: Vec<&String> = peers
+        .iter()
+        .filter(|peer| peer.state == PeerState::Paired && !peer.online && peer.markets.is_empty())
+        .filter_map(|peer| outdated_address(peer, present))
+        .collect();
+
+    let check = Check::bad("reachability", "doctor-moved").text("address", *outdated.first()?);
+    Some(check.number("count", outdated.len() as u64))
+}
+
+/// The first address that a peer has for us, if it knows none of the `present` ones.
+fn outdated_address<'a>(peer: &'a PeerView, present: &[String]) -> Option<&'a String> {
+    let host = |address: &str| address.split('/').nth(2).map(str::to_owned);
+    let first = peer.told_addresses.first()?;
+
+    // A container bridge's address stays the same when the machine moves, but no customer dials it.
+    let is_dialled = |address: &String| {
+        host(address) == host(first) || any_public(std::slice::from_ref(address))
+    };
+    let knows_present = peer
+        .told_addresses
+        .iter()
+        .any(|address| is_dialled(address) && present.contains(address));
+    if knows_present { None } else { Some(first) }
 }
 
 /// Reports our markets that do not answer, the first peer that only a market could reach, and up to
 /// ten in all whose market we know.
 fn markets(silent: &[MarketUrl], peers: &[PeerView], reach: NodeReach) -> Vec<Check> {
     const NAME: &str = "markets";
-    let silent = silent
+    const PEERS_MAX: usize = 10;
+
+    let mut checks: Vec<Check> = silent
         .iter()
-        .map(|market| Check::bad(NAME, "doctor-market-silent").text("market", market.as_str()));
+        .map(|market| Check::bad(NAME, "doctor-market-silent").text("market", market.as_str()))
+        .collect();
 
     // With a public address of ours, the peer calls us.
-    let lacking = peers
-        .iter()
-        .filter(|peer| {
-            reach != NodeReach::Direct
-                && allod_app::peers::needs_market(peer, only_here(&peer.addresses))
-        })
-        .enumerate();
-    let lacking = lacking.filter(|(index, peer)| *index == 0 || !peer.other_markets.is_empty());
-    let lacking = lacking.take(10).map(|(_, peer)| {
-        let theirs = peer.other_markets.first().map(MarketUrl::as_str);
-        let check = Check::bad(
-            NAME,
-            if theirs.is_some() {
-                "doctor-market-theirs"
-            } else {
-                "doctor-market-needed"
-            },
-        );
+    if reach == NodeReach::Direct {
+        return checks;
+    }
 
-        check
-            .text("peer", &peer.peer)
-            .text("market", theirs.unwrap_or_default())
-    });
-    silent.chain(lacking).collect()
+    let unreachable = peers
+        .iter()
+        .filter(|peer| allod_app::peers::needs_market(peer, only_here(&peer.addresses)))
+        .enumerate()
+        .filter(|(index, peer)| *index == 0 || !peer.other_markets.is_empty());
+    for (_, peer) in unreachable.take(PEERS_MAX) {
+        let (id, market) = match peer.other_markets.first() {
+            Some(market) => ("doctor-market-theirs", market.as_str()),
+            None => ("doctor-market-needed", ""),
+        };
+        checks.push(
+            Check::bad(NAME, id)
+                .text("peer", &peer.peer)
+                .text("market", market),
+        );
+    }
+    checks
 }
 
+/// Reports the most serious problem with the peers, or else how many are online. `peers` is `None`
+/// while the node is locked.
 fn reached(peers: Option<&[PeerView]>) -> Check {
-    const NAME: &str = "peers";
     let Some(peers) = peers else {
-        return Check::bad(NAME, "doctor-peers-locked");
+        return Check::bad("peers", "doctor-peers-locked");
     };
+    if let Some(problem) = find_worst_peer_problem(peers) {
+        return problem;
+    }
 
-    let all = |id, wanted: &dyn Fn(&PeerView) -> bool| {
-        let names = peers
-            .iter()
-            .filter(|peer| wanted(peer))
-            .map(|peer| &peer.peer)
-            .join(", ");
-        (!names.is_empty()).then(|| Check::bad(NAME, id).text("peers", names))
-    };
-
-    let restored = || {
-        let first = peers
-            .iter()
-            .find(|peer| peer.state == PeerState::Restored)?;
-        Some(
-            all("doctor-peers-restored", &|peer| peer.state == first.state)?
-                .text("peer", &first.peer),
-        )
-    };
-
-    let problem = |peer: &PeerView| {
-        if peer.state == PeerState::Paired && !peer.online && !is_phone(peer) {
-            peer.last_problem
-        } else {
-            None
-        }
-    };
-    let online = peers.iter().filter(|peer| peer.online).count() as u64;
+    let online = peers.iter().filter(|peer| peer.online).count();
     let paired = peers
         .iter()
         .filter(|peer| peer.state == PeerState::Paired)
-        .count() as u64;
+        .count();
+    Check::ok("peers", "doctor-peers-ok")
+        .number("peers", paired as u64)
+        .number("online", online as u64)
+}
 
-    // The most serious finding comes first.
-    doubted(peers, |id| {
-        !id.ends_with("paused") && id != "doubt-we-are-older"
-    })
-    .or_else(|| {
-        all("doctor-peers-older", &|peer| {
-            peer.state == PeerState::Frozen && peer.knows_newer
-        })
-    })
-    .or_else(|| {
-        all("doctor-peers-frozen", &|peer| {
-            peer.state == PeerState::Frozen
-        })
-    })
-    .or_else(restored)
-    .or_else(|| all("doctor-peers-suspended", &|peer| peer.suspended))
-    .or_else(|| doubted(peers, |_| true))
-    .or_else(|| {
-        let is_lost =
-            |peer: &&PeerView| peer.unrecognised.is_some() && peer.state != PeerState::Closed;
-        Some(Check::bad(NAME, "unrecognised-check").text("peer", &peers.iter().find(is_lost)?.peer))
-    })
-    .or_else(|| {
-        all("doctor-peers-refused", &|peer| {
-            matches!(problem(peer), Some(("peer-refused", _)))
-        })
-    })
-    .or_else(|| all("doctor-peers-waiting", &|peer| problem(peer).is_some()))
-    .unwrap_or_else(|| {
-        Check::ok(NAME, "doctor-peers-ok")
-            .number("peers", paired)
-            .number("online", online)
-    })
+/// Looks for each kind of problem, from the most serious to the least.
+fn find_worst_peer_problem(peers: &[PeerView]) -> Option<Check> {
+    let is_serious_doubt = |id: &str| !id.ends_with("paused") && id != "doubt-we-are-older";
+    let is_frozen = |peer: &PeerView| peer.state == PeerState::Frozen;
+    let is_ahead_of_us = |peer: &PeerView| is_frozen(peer) && peer.knows_newer;
+    let is_offline =
+        |peer: &PeerView| peer.state == PeerState::Paired && !peer.online && !is_phone(peer);
+    let has_refused = |peer: &PeerView| {
+        is_offline(peer) && matches!(peer.last_problem, Some(("peer-refused", _)))
+    };
+    let is_unreachable = |peer: &PeerView| is_offline(peer) && peer.last_problem.is_some();
+
+    doubted(peers, is_serious_doubt)
+        .or_else(|| report_peers(peers, "doctor-peers-older", is_ahead_of_us))
+        .or_else(|| report_peers(peers, "doctor-peers-frozen", is_frozen))
+        .or_else(|| report_restored(peers))
+        .or_else(|| report_peers(peers, "doctor-peers-suspended", |peer| peer.suspended))
+        .or_else(|| doubted(peers, |_| true))
+        .or_else(|| report_unrecognised(peers))
+        .or_else(|| report_peers(peers, "doctor-peers-refused", has_refused))
+        .or_else(|| report_peers(peers, "doctor-peers-waiting", is_unreachable))
+}
+
+/// A failed check with this message id that names all affected peers, if there are any.
+fn report_peers(
+    peers: &[PeerView],
+    id: &'static str,
+    is_affected: impl Fn(&PeerView) -> bool,
+) -> Option<Check> {
+    let names = peers
+        .iter()
+        .filter(|peer| is_affected(peer))
+        .map(|peer| &peer.peer)
+        .join(", ");
+    if names.is_empty() {
+        return None;
+    }
+    Some(Check::bad("peers", id).text("peers", names))
+}
+
+fn report_restored(peers: &[PeerView]) -> Option<Check> {
+    let is_restored = |peer: &PeerView| peer.state == PeerState::Restored;
+    let first = peers.iter().find(|peer| is_restored(peer))?;
+    let check = report_peers(peers, "doctor-peers-restored", is_restored)?;
+    Some(check.text("peer", &first.peer))
+}
+
+fn report_unrecognised(peers: &[PeerView]) -> Option<Check> {
+    let first = peers
+        .iter()
+        .find(|peer| peer.unrecognised.is_some() && peer.state != PeerState::Closed)?;
+    Some(Check::bad("peers", "unrecognised-check").text("peer", &first.peer))
 }
 
 /// A phone has no address, and is closed most of the time. What is sent to it waits at a market.
@@ -427,8 +464,8 @@ fn is_phone(peer: &PeerView) -> bool {
     peer.addresses.is_empty() && !peer.markets.is_empty() && peer.kind != Some(NodeKind::Vendor)
 }
 
-/// Reports the offline peers that may still read what was taken back, also after the relationship
-/// has ended.
+/// Reports the offline peers that may still read what was revoked, also after the relationship has
+/// ended.
 fn untold(peers: &[PeerView], now: Timestamp) -> Option<Check> {
     let may_read = |peer: &&PeerView| {
         let Some(untold) = &peer.untold else {
@@ -451,10 +488,10 @@ fn untold(peers: &[PeerView], now: Timestamp) -> Option<Check> {
     )
 }
 
-/// Reports the first doubt about a peer's identity whose message id is `wanted`.
-fn doubted(peers: &[PeerView], wanted: impl Fn(&str) -> bool) -> Option<Check> {
+/// Reports the first doubt about a peer's identity whose message id satisfies `is_relevant`.
+fn doubted(peers: &[PeerView], is_relevant: impl Fn(&str) -> bool) -> Option<Check> {
     peers.iter().find_map(|peer| {
-        let doubt = peer.doubts.iter().find(|doubt| wanted(doubt.id))?;
+        let doubt = peer.doubts.iter().find(|doubt| is_relevant(doubt.id))?;
         let mut check = Check::bad("peers", doubt.id).text("peer", &peer.peer);
         check
             .facts

@@ -98,66 +98,71 @@ impl Driver {
         self,
         runtime: Handle,
     ) -> (EngineHandle, oneshot::Receiver<ThreadExit>, JoinHandle<()>) {
-        let (orders_in, orders) = mpsc::channel(ORDERS_MAX);
-        let (end_told, end) = oneshot::channel();
-        let lease = self.lease.clone();
-        let work = move || {
-            let mut running = Running {
-                machine: None,
-                driver: self,
-                orders,
-                runtime,
-                tickets: HashMap::new(),
-                next_ticket: 0,
-                source: 0,
-                counted: Counted::SoFar,
-                stirred: Duration::ZERO,
-                rests: 0,
-                deferred: None,
-                turns: Turns::new(),
-                courier_turns: Turns::new(),
-                snapshots: Vec::new(),
-            };
-
-            // The panic hook has logged the location. Here a panic only leads to an orderly
-            // shutdown.
-            let (ended, done) = match catch_unwind(AssertUnwindSafe(|| running.run())) {
-                Ok(Ok(done)) => (ThreadExit::Stopped, Some(done)),
-                Ok(Err(ended @ (ThreadExit::Store(_) | ThreadExit::Vault(_)))) => (
-                    running
-                        .driver
-                        .lease
-                        .ended()
-                        .map_or(ended, ThreadExit::Shard),
-                    None,
-                ),
-                Ok(Err(ended)) => (ended, None),
-                Err(_) => (ThreadExit::Engine("a step panicked".to_owned()), None),
-            };
-            running.refuse_everyone(&ended);
-
-            // Closing the store writes too.
-            let released = running.driver.reserve.release(0);
-            drop(running);
-            drop(released);
-            let _ = end_told.send(ended);
-            if let Some(done) = done {
-                let _ = done.send(());
-            }
+        let (order_sender, orders) = mpsc::channel(ORDERS_MAX);
+        let (exit_sender, exit_receiver) = oneshot::channel();
+        let handle = EngineHandle {
+            orders: order_sender,
+            lease: self.lease.clone(),
         };
-        let thread = thread::Builder::new().name("engine".to_owned()).spawn(work);
 
-        (
-            EngineHandle {
-                orders: orders_in,
-                lease,
-            },
-            end,
-            thread.expect("the system can start one more thread at start"),
-        )
+        let thread = thread::Builder::new()
+            .name("engine".to_owned())
+            .spawn(move || self.run_thread(orders, runtime, exit_sender))
+            .expect("the system can start one more thread at start");
+        (handle, exit_receiver, thread)
+    }
+
+    /// The body of the thread. However the loop ends, all callers are answered and the store is
+    /// closed.
+    fn run_thread(
+        self,
+        orders: mpsc::Receiver<Order>,
+        runtime: Handle,
+        exit_sender: oneshot::Sender<ThreadExit>,
+    ) {
+        let mut running = Running {
+            machine: None,
+            driver: self,
+            orders,
+            runtime,
+            tickets: HashMap::new(),
+            next_ticket: 0,
+            source: 0,
+            counted: Counted::SoFar,
+            stirred: Duration::ZERO,
+            rests: 0,
+            deferred: None,
+            turns: Turns::new(),
+            courier_turns: Turns::new(),
+            snapshots: Vec::new(),
+        };
+
+        // The panic hook has logged the location. Here a panic only leads to an orderly shutdown.
+        let (exit, stop_reply) = match catch_unwind(AssertUnwindSafe(|| running.run())) {
+            Ok(Ok(stop_reply)) => (ThreadExit::Stopped, Some(stop_reply)),
+            Ok(Err(exit @ (ThreadExit::Store(_) | ThreadExit::Vault(_)))) => {
+                // If the shard was lost, that is the cause of the fault.
+                let shard_end = running.driver.lease.ended();
+                (shard_end.map_or(exit, ThreadExit::Shard), None)
+            }
+            Ok(Err(exit)) => (exit, None),
+            Err(_) => (ThreadExit::Engine("a step panicked".to_owned()), None),
+        };
+        running.refuse_everyone(&exit);
+
+        // Closing the store writes too.
+        let released = running.driver.reserve.release(0);
+        drop(running);
+        drop(released);
+
+        let _ = exit_sender.send(exit);
+        if let Some(stop_reply) = stop_reply {
+            let _ = stop_reply.send(());
+        }
     }
 }
 
+/// The state of the running thread.
 struct Running {
     machine: Option<Box<dyn Machine>>,
     driver: Driver,
@@ -206,26 +211,27 @@ impl Running {
         let mut next = Some(self.next_allowed());
         self.await_lease()?;
         self.look_at_room(&mut steps)?;
-        let mut count = 0;
-        let mut control = None;
+
+        let mut event_count = 0;
+        let mut control_order = None;
         let began = self.driver.clock.now().running;
-        let mut stepped = began;
+        let mut last_step_at = began;
         while let Some(input) = next {
-            let mut direct = None;
-            let mut through_market = None;
+            let mut network_arrival = None;
+            let mut courier_arrival = None;
             let event = match input {
-                Input::Order(Order::Command { command, told }) => self.ticketed(command, told),
+                Input::Order(Order::Command { command, reply }) => self.ticketed(command, reply),
                 Input::Order(order) => {
-                    control = Some(order);
+                    control_order = Some(order);
                     None
                 }
                 Input::Network(event) => {
-                    direct = Some(self.driver.bridge.arrival(&event));
+                    network_arrival = Some(self.driver.bridge.arrival(&event));
                     self.turns.follow(&event);
                     self.driver.bridge.event(event, self.machine.is_some())
                 }
                 Input::Courier(event) => {
-                    through_market = Some(self.driver.bridge.courier_arrival(&event));
+                    courier_arrival = Some(self.driver.bridge.courier_arrival(&event));
                     Some(self.driver.bridge.courier_event(event))
                 }
                 Input::Tick => Some(Event::Tick),
@@ -238,23 +244,29 @@ impl Running {
                 self.step(event, &mut steps)?;
             }
 
-            count += 1;
-            let before = std::mem::replace(&mut stepped, self.driver.clock.now().running);
-            if let Some(arrival) = direct {
-                self.turns.took(arrival, stepped - before);
-            } else if let Some(arrival) = through_market {
-                self.courier_turns.took(arrival, stepped - before);
+            event_count += 1;
+            let previous_step_at =
+                std::mem::replace(&mut last_step_at, self.driver.clock.now().running);
+            if let Some(arrival) = network_arrival {
+                self.turns.took(arrival, last_step_at - previous_step_at);
+            } else if let Some(arrival) = courier_arrival {
+                self.courier_turns
+                    .took(arrival, last_step_at - previous_step_at);
             }
 
-            let has_room =
-                count < BATCH_EVENTS_MAX && stepped - began < BATCH_WITHIN && !steps.is_full();
-            let more = has_room && control.is_none();
-            next = if more { self.waiting() } else { None };
+            let has_capacity = event_count < BATCH_EVENTS_MAX
+                && last_step_at - began < BATCH_WITHIN
+                && !steps.is_full();
+            next = if has_capacity && control_order.is_none() {
+                self.waiting()
+            } else {
+                None
+            };
         }
 
         self.finish(steps)?;
         self.back_up_on(began)?;
-        Ok(control)
+        Ok(control_order)
     }
 
     /// Blocks while a running engine is without its shard's lease.
@@ -281,11 +293,13 @@ impl Running {
         Ok(())
     }
 
-    fn ticketed(&mut self, command: AnyCommand, told: Reply<Answer<AnyOutput>>) -> Option<Event> {
+    /// Registers a caller under a new ticket, and returns the event for its command. If the node is
+    /// locked or busy, it refuses the caller and returns `None`.
+    fn ticketed(&mut self, command: AnyCommand, reply: Reply<Answer<AnyOutput>>) -> Option<Event> {
         // Callers that disconnected, such as expired long polls, are dropped before a new one is
         // refused.
         if self.tickets.len() >= TICKETS_MAX {
-            self.tickets.retain(|_, told| !told.is_closed());
+            self.tickets.retain(|_, reply| !reply.is_closed());
         }
 
         let refusal = match &self.machine {
@@ -294,14 +308,15 @@ impl Running {
             Some(_) => {
                 let ticket = Ticket(self.next_ticket);
                 self.next_ticket += 1;
-                self.tickets.insert(ticket, told);
+                self.tickets.insert(ticket, reply);
                 return Some(Event::Command { ticket, command });
             }
         };
-        let _ = told.send(Err(refusal.into()));
+        let _ = reply.send(Err(refusal.into()));
         None
     }
 
+    /// Passes one event to the engine, if one runs, and adds the result to the batch.
     fn step(&mut self, event: Event, steps: &mut Uncommitted) -> Result<(), ThreadExit> {
         let Some(machine) = &mut self.machine else {
             return Ok(());
@@ -317,12 +332,14 @@ impl Running {
         Ok(())
     }
 
+    /// Handles one event as a batch of its own.
     fn step_alone(&mut self, event: Event) -> Result<(), ThreadExit> {
         let mut steps = Uncommitted::default();
         self.step(event, &mut steps)?;
         self.finish(steps)
     }
 
+    /// Commits a batch, and then performs its effects.
     fn finish(&mut self, steps: Uncommitted) -> Result<(), ThreadExit> {
         let Driver {
             store,
@@ -332,17 +349,20 @@ impl Running {
             ..
         } = &mut self.driver;
         let snapshots = &mut self.snapshots;
+
         let committed = steps.commit(&event_buffer.changes, async |writes| {
-            snapshots
-                .iter_mut()
-                .try_for_each(|snapshot| snapshot.making.before_commit(&**store, writes))?;
+            for snapshot in snapshots.iter_mut() {
+                snapshot.making.before_commit(&**store, writes)?;
+            }
+
             let released = reserve.release(writes.size_bytes() as u64);
             store.commit(writes)?;
             drop(released);
-            if writes
+
+            let changes_agents = writes
                 .writes()
-                .any(|(key, _)| Table::of(key) == Some(Table::Agents))
-            {
+                .any(|(key, _)| Table::of(key) == Some(Table::Agents));
+            if changes_agents {
                 gate.follow(&**store)?;
             }
             Ok(())
@@ -359,6 +379,7 @@ impl Running {
         while let Some(effect) = effects.next() {
             self.await_lease()?;
             self.perform(effect)?;
+
             // An import causes an event for each field. Consecutive events wake the watchers only
             // once.
             let mut events = Vec::new();
@@ -379,8 +400,8 @@ impl Running {
         match effect {
             Effect::Reply { ticket, outcome } => {
                 // A caller that disconnected loses only its answer.
-                if let Some(told) = self.tickets.remove(&ticket) {
-                    let _ = told.send(outcome.map_err(Failure::from));
+                if let Some(reply) = self.tickets.remove(&ticket) {
+                    let _ = reply.send(outcome.map_err(Failure::from));
                 }
             }
             Effect::Happened(happening) => self.driver.event_buffer.push([happening]),
@@ -446,6 +467,7 @@ impl Running {
             .map_err(ThreadExit::Vault)
     }
 
+    /// Encodes a message from what is durable, and confirms the lease before it may leave.
     fn bytes_of(&mut self, message: Message) -> Result<Option<Vec<u8>>, ThreadExit> {
         let Some(machine) = &mut self.machine else {
             return Ok(None);
@@ -455,9 +477,12 @@ impl Running {
         } = &mut self.driver;
         let store: &dyn View = &**store;
         let bytes = machine.message_bytes(message, clock.now(), &mut **rng, store)?;
-        self.await_lease().map(|()| bytes)
+
+        self.await_lease()?;
+        Ok(bytes)
     }
 
+    /// Carries out an order that is neither a command nor a stop.
     fn control(&mut self, order: Order) -> Result<(), ThreadExit> {
         match order {
             Order::Lock { done } => {
@@ -488,26 +513,26 @@ impl Running {
                 }
                 let _ = done.send(());
             }
-            Order::Store { told } => {
+            Order::Store { reply } => {
                 let engine = self.driver.store.engine();
                 let size_bytes = self.driver.store.size_bytes();
-                let _ = told.send(StoreState {
+                let _ = reply.send(StoreState {
                     engine,
                     size_bytes,
                     locked: self.machine.is_none(),
                 });
             }
-            Order::CheckStore { told } => {
+            Order::CheckStore { reply } => {
                 let released = self.driver.reserve.release(0);
                 let checked = self.driver.store.check();
                 drop(released);
-                let _ = told.send(checked);
+                let _ = reply.send(checked);
             }
             Order::Backup {
                 file,
                 settings,
-                told,
-            } => return self.backup(file, &settings, told),
+                reply,
+            } => return self.backup(file, &settings, reply),
             Order::Command { .. } | Order::Stop { .. } => {
                 unreachable!("the turn and the loop take these")
             }
@@ -515,16 +540,17 @@ impl Running {
         Ok(())
     }
 
+    /// Drops the engine, and fails all that waits for it.
     fn lock(&mut self) -> Result<(), ThreadExit> {
         // A backup that is under way holds its key, and may still hold the vault.
-        for Snapshot { making, told } in self.snapshots.drain(..) {
+        for Snapshot { making, reply } in self.snapshots.drain(..) {
             drop(making);
-            let _ = told.send(Err(Refusal::Locked {}.into()));
+            let _ = reply.send(Err(Refusal::Locked {}.into()));
         }
 
         self.close()?;
-        for (_, told) in self.tickets.drain() {
-            let _ = told.send(Err(Refusal::Locked {}.into()));
+        for (_, reply) in self.tickets.drain() {
+            let _ = reply.send(Err(Refusal::Locked {}.into()));
         }
 
         self.driver.bridge.close_all();
@@ -536,6 +562,8 @@ impl Running {
         Ok(())
     }
 
+    /// Changes the passphrase. The inner error goes to the caller, and the outer one ends the
+    /// thread.
     fn protect(
         &mut self,
         passphrase: Option<&Zeroizing<String>>,
@@ -557,6 +585,7 @@ impl Running {
         Ok(())
     }
 
+    /// Starts an engine, commits its first step, and gives it the node's addresses.
     fn open(&mut self, open: Opener) -> Result<(), ThreadExit> {
         let Driver {
             store,
@@ -567,13 +596,15 @@ impl Running {
             ..
         } = &mut self.driver;
         let store: &dyn View = &**store;
-        let (machine, first) = open(store, clock.now(), &mut **rng)?;
+        let (machine, first_step) = open(store, clock.now(), &mut **rng)?;
+
         bridge.begin();
         room.begin();
         self.machine = Some(machine);
         self.driver.gate.is_unlocked.store(true, Ordering::Relaxed);
+
         let mut steps = Uncommitted::default();
-        steps.add(first);
+        steps.add(first_step);
         self.finish(steps)?;
         self.step_alone(Event::Listening {
             addresses: self.driver.bridge.listening(),
@@ -581,20 +612,19 @@ impl Running {
     }
 
     /// Fails all waiting commands.
-    fn refuse_everyone(&mut self, ended: &ThreadExit) {
-        for (_, told) in self.tickets.drain() {
-            let _ = told.send(Err(ended.after_handling()));
+    fn refuse_everyone(&mut self, exit: &ThreadExit) {
+        for (_, reply) in self.tickets.drain() {
+            let _ = reply.send(Err(exit.after_handling()));
         }
 
         self.orders.close();
         while let Ok(order) = self.orders.try_recv() {
-            if let Order::Command { told, .. } = order {
-                let _ = told.send(Err(self
-                    .driver
-                    .lease
-                    .confirm()
-                    .err()
-                    .unwrap_or_else(|| ended.last_word())));
+            if let Order::Command { reply, .. } = order {
+                let failure = match self.driver.lease.confirm() {
+                    Ok(()) => exit.last_word(),
+                    Err(lease_lost) => lease_lost,
+                };
+                let _ = reply.send(Err(failure));
             }
         }
     }
@@ -602,18 +632,23 @@ impl Running {
 
 /// Sends the outcome of an order to its caller, and passes on any error that ends the thread.
 fn tell<T>(
-    told: Reply<T>,
+    reply: Reply<T>,
     outcome: Result<Result<T, Failure>, ThreadExit>,
 ) -> Result<(), ThreadExit> {
-    let (outcome, ended) = match outcome {
-        Ok(outcome) => (outcome, Ok(())),
-        Err(ended @ ThreadExit::Store(StoreFault::Full)) => {
-            (Err(NodeRefusal::StoppedFull {}.into()), Err(ended))
+    let exit = match outcome {
+        Ok(outcome) => {
+            let _ = reply.send(outcome);
+            return Ok(());
         }
-        Err(ended) => (Err(ended.last_word()), Err(ended)),
+        Err(exit) => exit,
     };
-    let _ = told.send(outcome);
-    ended
+
+    let failure = match exit {
+        ThreadExit::Store(StoreFault::Full) => NodeRefusal::StoppedFull {}.into(),
+        _ => exit.last_word(),
+    };
+    let _ = reply.send(Err(failure));
+    Err(exit)
 }
 
 #[cfg(test)]

@@ -85,10 +85,10 @@ impl Machine for Host {
 /// Returns the [`MakeOpener`] for a home with these settings.
 #[must_use]
 pub fn make_opener(settings: &Settings) -> MakeOpener {
-    let plain = engine::Settings::new(&settings.name, settings.kind.into_kind());
+    let defaults = engine::Settings::new(&settings.name, settings.kind.into_kind());
     let settings = engine::Settings {
         carrier: settings.carries(),
-        ..plain
+        ..defaults
     };
     Arc::new(move |vault| {
         let settings = settings.clone();

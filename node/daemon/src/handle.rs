@@ -31,7 +31,7 @@ pub enum Order {
     /// Hands a command to the engine.
     Command {
         command: AnyCommand,
-        told: Reply<Answer<AnyOutput>>,
+        reply: Reply<Answer<AnyOutput>>,
     },
     /// Drops the engine with its keys and closes all links.
     Lock { done: Reply<()> },
@@ -45,16 +45,16 @@ pub enum Order {
     /// Tells the engine the addresses that peers are given now.
     Announce { done: oneshot::Sender<()> },
     /// Reports the store's state.
-    Store { told: oneshot::Sender<StoreState> },
+    Store { reply: oneshot::Sender<StoreState> },
     /// Reads and verifies the whole store.
     CheckStore {
-        told: oneshot::Sender<Result<(), StoreFault>>,
+        reply: oneshot::Sender<Result<(), StoreFault>>,
     },
     /// Writes a backup into this file, which is empty.
     Backup {
         file: File,
         settings: Settings,
-        told: Reply<BackupFile>,
+        reply: Reply<BackupFile>,
     },
     /// Finishes the current batch and ends the thread. `done` fires when the store is closed.
     Stop { done: oneshot::Sender<()> },
@@ -94,9 +94,9 @@ impl EngineHandle {
         command: AnyCommand,
     ) -> Result<Answer<AnyOutput>, Failure> {
         self.leased().await?;
-        let (told, answer) = oneshot::channel();
+        let (reply, answer) = oneshot::channel();
         self.orders
-            .try_send(Order::Command { command, told })
+            .try_send(Order::Command { command, reply })
             .map_err(|error| match error {
                 TrySendError::Full(_) => Failure::from(Refusal::Busy {}),
                 TrySendError::Closed(_) => NodeRefusal::Stopping {}.into(),
@@ -137,13 +137,13 @@ impl EngineHandle {
     /// The store's state. `None` if the thread is gone.
     pub async fn store(&self) -> Option<StoreState> {
         self.leased().await.ok()?;
-        self.tell(|told| Order::Store { told }).await
+        self.tell(|reply| Order::Store { reply }).await
     }
 
     /// Reads the whole store once. `None` if the thread is gone.
     pub(crate) async fn check_store(&self) -> Option<Result<(), StoreFault>> {
         self.leased().await.ok()?;
-        self.tell(|told| Order::CheckStore { told }).await
+        self.tell(|reply| Order::CheckStore { reply }).await
     }
 
     /// Writes a backup into an empty file. Fails if the node is locked before its end.
@@ -151,14 +151,14 @@ impl EngineHandle {
         // The first count of a large company takes seconds. Others are served meanwhile only if it
         // is awaited here.
         self.run(Status {}).await?;
-        let made = self
-            .try_tell(|told| Order::Backup {
+        let backup = self
+            .try_tell(|reply| Order::Backup {
                 file,
                 settings,
-                told,
+                reply,
             })
             .await?;
-        self.leased().await.map(|()| made)
+        self.leased().await.map(|()| backup)
     }
 
     /// Ends the thread; returns when its store is closed.
@@ -166,6 +166,7 @@ impl EngineHandle {
         let _ = self.tell(|done| Order::Stop { done }).await;
     }
 
+    /// Waits for the shard's lease, and fails if it is lost for good.
     async fn leased(&self) -> Result<(), Failure> {
         if self.lease.held().await {
             Ok(())
@@ -180,9 +181,10 @@ impl EngineHandle {
             .unwrap_or_else(|| Err(NodeRefusal::Stopping {}.into()))
     }
 
+    /// Sends an order and waits for its reply. Returns `None` if the thread is gone.
     async fn tell<T>(&self, order: impl FnOnce(oneshot::Sender<T>) -> Order) -> Option<T> {
-        let (told, answer) = oneshot::channel();
-        self.orders.send(order(told)).await.ok()?;
+        let (reply, answer) = oneshot::channel();
+        self.orders.send(order(reply)).await.ok()?;
         answer.await.ok()
     }
 }

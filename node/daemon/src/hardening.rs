@@ -34,27 +34,27 @@ pub fn harden() -> Result<(), Failure> {
         .into());
     }
 
-    panic::set_hook(Box::new(|panic| {
-        if let Err(failure) = clock::confirm() {
-            // TLS and other libraries panic before the daemon notices such a clock. Acknowledged
-            // writes are already durable.
-            tracing::error!(
-                id = failure.id,
-                "the clock shows a time before 1970, and the node ends at once"
-            );
-            process::exit(1);
-        }
-
-        // Only the location is logged, since the message may contain a value.
-        let place = panic
-            .location()
-            .map(|place| format!("{}:{}", place.file(), place.line()));
-        tracing::error!(
-            place = place.as_deref().unwrap_or("?"),
-            "a step of this program failed"
-        );
-    }));
+    panic::set_hook(Box::new(log_panic));
     Ok(())
+}
+
+fn log_panic(panic: &panic::PanicHookInfo<'_>) {
+    if let Err(failure) = clock::confirm() {
+        // TLS and other libraries panic before the daemon notices such a clock. Acknowledged
+        // writes are already durable.
+        tracing::error!(
+            id = failure.id,
+            "the clock shows a time before 1970, and the node ends at once"
+        );
+        process::exit(1);
+    }
+
+    // Only the location is logged, since the message may contain a value.
+    let location = match panic.location() {
+        Some(location) => format!("{}:{}", location.file(), location.line()),
+        None => "?".to_owned(),
+    };
+    tracing::error!(place = location.as_str(), "a step of this program failed");
 }
 
 fn refuse_key_log(is_set: bool) -> Result<(), Failure> {

@@ -8,6 +8,7 @@ use crate::{company::Company, node::Node};
 
 /// What a daemon's [`Api`] holds beyond a phone's.
 pub trait HasNode {
+    /// The running node.
     fn node(&self) -> &Arc<Node>;
 
     /// This node's part in its company.

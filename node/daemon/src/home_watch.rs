@@ -31,11 +31,8 @@ impl HomeWatch {
     /// Returns when the home or the store has been moved, or the clock is before 1970.
     pub async fn lost(&self) -> Failure {
         loop {
-            if let Some(gone) = [self.home.place()]
-                .into_iter()
-                .chain(&self.store)
-                .find(|place| !place.is_kept())
-            {
+            let mut pinned = [self.home.place()].into_iter().chain(&self.store);
+            if let Some(gone) = pinned.find(|file| !file.is_kept()) {
                 return NodeRefusal::HomeMoved {
                     home: gone.path().display().to_string(),
                 }

@@ -4,6 +4,7 @@ use allod_app::{computed, server::Hooks};
 
 use crate::{HasNode, assistants, daily_backups};
 
+/// The hooks of a daemon: computed answers, assistants, daily backups and dialling.
 pub const HOOKS: Hooks = Hooks {
     read: Some(|api, paths| Box::pin(computed::get(api, paths))),
     history: Some(|api, path| Box::pin(computed::history(api, path))),

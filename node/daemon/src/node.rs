@@ -102,29 +102,33 @@ impl Node {
         self.stages.asked.send_replace(true);
         let mut stopped = self.stages.engine_stopped.subscribe();
         let stopped = stopped.wait_for(Option::is_some).await;
-        stopped.map_or(Ok(()), |stopped| stopped.clone().unwrap_or(Ok(())))
+        match stopped.as_deref() {
+            Ok(Some(outcome)) => outcome.clone(),
+            Ok(None) | Err(_) => Ok(()),
+        }
     }
 
     /// Wipes all keys from memory.
     pub async fn lock(&self) -> Result<(), Failure> {
         self.confirm_own_vault()?;
-        let _turn = self.turn.lock().await;
-        let locked = self.engine.lock().await;
+        let _guard = self.turn.lock().await;
+        let result = self.engine.lock().await;
         self.couriers.ended().await;
         self.markets.shut_down();
-        locked
+        result
     }
 
     /// Opens the vault and starts the engine, unless it runs. A wrong key is refused even then.
     pub async fn unlock(&self, key: Key) -> Result<(), Failure> {
-        let _turn = self.turn.lock().await;
+        let _guard = self.turn.lock().await;
         let mut vault = self.open(key).await?;
         if self.store_is_new.load(Ordering::Relaxed) {
             vault = self.confirm_store(vault).await?;
         }
-        let opened = fingerprint(&vault);
+
+        let vault_fingerprint = fingerprint(&vault);
         self.engine.unlock((self.make_opener)(vault)).await?;
-        self.gate.vault.get_or_init(|| opened);
+        self.gate.vault.get_or_init(|| vault_fingerprint);
         self.markets.retain(|_| true);
         Ok(())
     }
@@ -132,7 +136,7 @@ impl Node {
     /// Checks that this is the passphrase of the vault that the engine was opened with.
     pub async fn check_passphrase(&self, passphrase: Zeroizing<String>) -> Result<(), Failure> {
         self.confirm_own_vault()?;
-        let _turn = self.gate.checking.lock().await;
+        let _guard = self.gate.checking.lock().await;
         // Before the first unlock, nothing proves that the vault file belongs to this home.
         self.gate.vault.get().ok_or(Refusal::Locked {})?;
         self.open(Key::Passphrase(passphrase)).await.map(drop)
@@ -146,20 +150,15 @@ impl Node {
         new: Option<Zeroizing<String>>,
     ) -> Result<(), Failure> {
         self.confirm_own_vault()?;
-        let _turn = self.turn.lock().await;
+        let _guard = self.turn.lock().await;
         let new = new.map(passphrase::checked).transpose()?;
         let mut vault = self.open(old).await?;
         if new.is_none() && self.gate.is_closed() {
             return Err(NodeRefusal::AgentKeepsPassphrase {}.into());
         }
 
-        let locked = self
-            .engine
-            .store()
-            .await
-            .ok_or(NodeRefusal::Stopping {})?
-            .locked;
-        if !locked {
+        let store = self.engine.store().await.ok_or(NodeRefusal::Stopping {})?;
+        if !store.locked {
             // The running engine must make the change, or its next write of the vault would undo
             // it.
             return self.engine.protect(new).await;
@@ -183,36 +182,34 @@ impl Node {
     /// Listens on all interfaces, now and after restarts, and returns the addresses. After a
     /// failure the setting may already be saved.
     pub async fn let_others_reach(&self) -> Result<Vec<String>, Failure> {
-        let _turn = self.turn.lock().await;
-        if !self.is_reachable() {
-            if Settings::load(&self.home)?.is_for_here() {
-                let own = if self.settings.kind == KindWord::Vendor {
-                    port_of(&self.listening.get())
-                } else {
-                    None
-                };
-                Settings::let_others_reach(
-                    &self.home,
-                    own.unwrap_or_else(|| ports::free(&mut rng())),
-                )?;
-            }
-
-            let addresses = allod_network::ports::servable(Settings::load(&self.home)?.listens());
-            let has_quic = addresses.iter().any(|address| address.contains("/quic-v1"));
-            self.listen(addresses)
-                .await?
-                .map_err(|error| not_listening(error, self.settings.kind))?;
-            // An invitation names one address of each kind.
-            let reaches = |addresses: &[String], kind: &str| {
-                addresses.iter().any(|address| {
-                    address.contains(kind) && !only_here(std::slice::from_ref(address))
-                })
-            };
-            let both = |addresses: &[String]| {
-                reaches(addresses, "/tcp/") && (!has_quic || reaches(addresses, "/quic-v1"))
-            };
-            self.listening.until(both, LISTENING_WITHIN).await;
+        let _guard = self.turn.lock().await;
+        if self.is_reachable() {
+            return Ok(self.listening.get());
         }
+
+        if Settings::load(&self.home)?.is_for_here() {
+            // A company keeps its port, which its customers know.
+            let current_port = if self.settings.kind == KindWord::Vendor {
+                port_of(&self.listening.get())
+            } else {
+                None
+            };
+            let port = current_port.unwrap_or_else(|| ports::free(&mut rng()));
+            Settings::let_others_reach(&self.home, port)?;
+        }
+
+        let addresses = ports::servable(Settings::load(&self.home)?.listens());
+        let has_quic = addresses.iter().any(|address| address.contains("/quic-v1"));
+        self.listen(addresses)
+            .await?
+            .map_err(|error| not_listening(error, self.settings.kind))?;
+
+        // An invitation names one address of each transport.
+        let is_ready = |addresses: &[String]| {
+            has_remote_address(addresses, "/tcp/")
+                && (!has_quic || has_remote_address(addresses, "/quic-v1"))
+        };
+        self.listening.until(is_ready, LISTENING_WITHIN).await;
         Ok(self.listening.get())
     }
 
@@ -221,12 +218,12 @@ impl Node {
         &self,
         addresses: Vec<String>,
     ) -> Result<Result<(), StartError>, NodeRefusal> {
-        let (done, listens) = oneshot::channel();
+        let (done, outcome) = oneshot::channel();
         self.network
             .send(NetworkCommand::Listen { addresses, done })
             .await
             .map_err(|_| NodeRefusal::Stopping {})?;
-        listens.await.map_err(|_| NodeRefusal::Stopping {})
+        outcome.await.map_err(|_| NodeRefusal::Stopping {})
     }
 
     /// Allows dialling these addresses even if they are on this machine, because the user typed
@@ -289,20 +286,26 @@ impl Node {
         Ok(vault)
     }
 
+    /// Opens the vault file, and checks that it is the vault of this node's first unlock.
     async fn open(&self, key: Key) -> Result<Vault, Failure> {
         let file = Arc::clone(&self.vault_file);
         let vault = with_keys(move || file.open(&key)).await?;
+
         // Any program of this user can put a vault there whose passphrase it knows.
-        if self
-            .gate
-            .vault
-            .get()
-            .is_some_and(|ours| *ours != fingerprint(&vault))
+        if let Some(expected) = self.gate.vault.get()
+            && *expected != fingerprint(&vault)
         {
             return Err(NodeRefusal::VaultSwapped {}.into());
         }
         Ok(vault)
     }
+}
+
+/// Whether other machines can dial one of these addresses over this transport.
+fn has_remote_address(addresses: &[String], transport: &str) -> bool {
+    addresses
+        .iter()
+        .any(|address| address.contains(transport) && !only_here(std::slice::from_ref(address)))
 }
 
 /// Like [`blocking`], and then overwrites what the work left on the stack. The pool's threads

@@ -43,6 +43,7 @@ const SETTLED_AFTER: Duration = Duration::from_secs(1);
 /// However many customers call, their time is written no more often than this.
 const NOTED_EVERY: Duration = Duration::from_secs(600);
 
+/// The route that sets how a company is reached.
 pub fn routes() -> Routes {
     routes!("node", [set_reach])
 }
@@ -80,15 +81,16 @@ impl Node {
     pub fn seen_from_outside(&self, reach: NodeReach) -> Option<OutsideJson> {
         let file = self.outside.file();
         // A call at an address that is no longer given out says nothing about the present one.
-        let is_told = file
+        let is_advertised = file
             .reached_address
             .is_some_and(|address| self.listening.told().contains(&address));
-        let direct = if is_told { file.reached_ms } else { None };
+        let direct_ms = if is_advertised { file.reached_ms } else { None };
         let reached = if reach == NodeReach::None {
             None
         } else {
-            direct.max(file.reached_by_market_ms)
+            direct_ms.max(file.reached_by_market_ms)
         };
+
         let router = match *locked(&self.outside.problem) {
             _ if file.forwarded.is_empty() => RouterState::Off,
             problem => problem.map_or(RouterState::Forwarding, state_of),
@@ -96,20 +98,22 @@ impl Node {
 
         (self.settings.kind == KindWord::Vendor).then(|| OutsideJson {
             reached: reached.map(|at| Time(Timestamp::from_millis(at))),
-            only_by_market: reach == NodeReach::Direct && reached.is_some() && direct.is_none(),
+            only_by_market: reach == NodeReach::Direct && reached.is_some() && direct_ms.is_none(),
             router: router.into(),
             port: port_of(&self.listening()),
         })
     }
 
+    /// Switches to a typed address, to the router's forwarding, or to neither.
     async fn set_reach(&self, request: SetReach) -> Result<ReachJson, Failure> {
-        let _turn = self.outside.turn.lock().await;
+        let _guard = self.outside.turn.lock().await;
         let listening = self.listening();
-        let former = self.outside.file().forwarded;
+        let former_forwarded = self.outside.file().forwarded;
         let typed = request
             .address
             .map(|typed| typed_addresses(&typed, port_of(&listening)))
             .transpose()?;
+
         let refused = |error| NodeRefusal::NotForwarded {
             why: state_of(error).as_str().to_owned(),
         };
@@ -124,7 +128,7 @@ impl Node {
         };
 
         if let Err(failure) = self.save_reach(&chosen).await {
-            if request.router && former.is_empty() {
+            if request.router && former_forwarded.is_empty() {
                 router::close(&chosen.forwarded).await;
             }
             return Err(failure);
@@ -132,7 +136,10 @@ impl Node {
 
         *locked(&self.outside.problem) = None;
         self.announce(|announced| *announced = chosen).await;
-        let left_open = !request.router && !former.is_empty() && !router::close(&former).await;
+
+        let left_open = !request.router
+            && !former_forwarded.is_empty()
+            && !router::close(&former_forwarded).await;
         Ok(ReachJson {
             announce: self.announced(),
             left_open,
@@ -140,7 +147,7 @@ impl Node {
     }
 
     async fn save_reach(&self, chosen: &Announced) -> Result<(), Failure> {
-        let _settings = self.turn.lock().await;
+        let _guard = self.turn.lock().await;
         let home = self.home.clone();
         let typed = chosen.typed.clone();
         blocking(move || Settings::set_announce(&home, &typed)).await?;
@@ -149,12 +156,14 @@ impl Node {
             .await
     }
 
+    /// Changes the announced addresses, and notifies the engine if they differ.
     async fn announce(&self, change: impl FnOnce(&mut Announced)) {
         if self.listening.announce(change) {
             self.engine.announce().await;
         }
     }
 
+    /// Renews the router's forwarding at intervals, and whenever the listen addresses change.
     async fn keep_forwarding(&self) {
         let mut changes = self.listening.changes();
         let mut has_failed = false;
@@ -163,16 +172,22 @@ impl Node {
             changes.mark_unchanged();
             let renewed = self.renew(has_failed).await;
             has_failed = renewed == Some(false);
+
+            let pause = if has_failed {
+                RETRIED_AFTER
+            } else {
+                RENEWED_EVERY
+            };
             tokio::select! {
                 _ = changes.changed() => {}
-                () = sleep(if has_failed { RETRIED_AFTER } else { RENEWED_EVERY }), if renewed.is_some() => {}
+                () = sleep(pause), if renewed.is_some() => {}
             }
         }
     }
 
     /// Returns whether the router forwards the port, or `None` if the owner has not asked for that.
     async fn renew(&self, has_failed: bool) -> Option<bool> {
-        let _turn = self.outside.turn.lock().await;
+        let _guard = self.outside.turn.lock().await;
         if self.outside.file().forwarded.is_empty() {
             return None;
         }
@@ -184,11 +199,12 @@ impl Node {
             Err(error) => tracing::debug!(?error, "the router does not forward the port"),
             // If this is not saved, the next start gives out the former address until it has asked
             // the router.
-            Ok(forwarded) => drop(
-                self.outside
+            Ok(forwarded) => {
+                let _ = self
+                    .outside
                     .change(|file| file.forwarded.clone_from(forwarded))
-                    .await,
-            ),
+                    .await;
+            }
         }
 
         let problem = renewed.as_ref().err().copied();
@@ -198,7 +214,8 @@ impl Node {
         Some(problem.is_none())
     }
 
-    /// A time that can't be saved is left out, and the next call is noted instead.
+    /// Records when a peer last called from outside. A time that can't be saved is left out, and
+    /// the next call is recorded instead.
     async fn note_calls(&self) {
         let mut direct = self.listening.called_from.subscribe();
         let mut by_market = self.listening.called_by_market.subscribe();
@@ -207,46 +224,63 @@ impl Node {
                 _ = direct.changed() => true,
                 _ = by_market.changed() => false,
             };
-            let now = self.clock.now().wall.as_millis();
-            let file = self.outside.file();
-            let is_due = |noted: Option<u64>| {
-                noted.is_none_or(|noted| Duration::from_millis(now.abs_diff(noted)) >= NOTED_EVERY)
-            };
 
-            if !is_direct {
-                if is_due(file.reached_by_market_ms) {
-                    let _ = self
-                        .outside
-                        .change(|file| file.reached_by_market_ms = Some(now))
-                        .await;
+            if is_direct {
+                let caller = *direct.borrow_and_update();
+                if let Some(caller) = caller {
+                    self.record_direct_call(caller).await;
                 }
-                continue;
-            }
-
-            let from = *direct.borrow_and_update();
-            let told = self.listening.told();
-            let address = told
-                .iter()
-                .find(|address| any_is_public(slice::from_ref(address)))
-                .cloned();
-            if let Some(from) = from
-                && (is_due(file.reached_ms) || file.reached_address != address)
-                && !is_neighbour(from)
-                && !is_among(from, &told).await
-            {
-                let _ = self
-                    .outside
-                    .change(|file| (file.reached_ms, file.reached_address) = (Some(now), address))
-                    .await;
+            } else {
+                self.record_market_call().await;
             }
         }
     }
+
+    async fn record_market_call(&self) {
+        let now_ms = self.clock.now().wall.as_millis();
+        if is_record_due(self.outside.file().reached_by_market_ms, now_ms) {
+            let _ = self
+                .outside
+                .change(|file| file.reached_by_market_ms = Some(now_ms))
+                .await;
+        }
+    }
+
+    /// Records a call and our public address at that time, unless the caller is in our own network.
+    async fn record_direct_call(&self, caller: IpAddr) {
+        let now_ms = self.clock.now().wall.as_millis();
+        let file = self.outside.file();
+        let advertised = self.listening.told();
+        let public_address = advertised
+            .iter()
+            .find(|address| any_is_public(slice::from_ref(address)))
+            .cloned();
+
+        let is_news =
+            is_record_due(file.reached_ms, now_ms) || file.reached_address != public_address;
+        if !is_news || is_neighbour(caller) || is_among(caller, &advertised).await {
+            return;
+        }
+
+        let saving = self.outside.change(|file| {
+            file.reached_ms = Some(now_ms);
+            file.reached_address = public_address;
+        });
+        let _ = saving.await;
+    }
 }
 
-/// Whether a caller has one of our own addresses. A router lends its outer one to those who call it
-/// from inside.
-async fn is_among(caller: IpAddr, told: &[String]) -> bool {
-    for address in told.iter().filter_map(|address| dial_address(address)) {
+fn is_record_due(recorded_ms: Option<u64>, now_ms: u64) -> bool {
+    recorded_ms.is_none_or(|at| Duration::from_millis(now_ms.abs_diff(at)) >= NOTED_EVERY)
+}
+
+/// Whether a caller has one of our own addresses. A call from inside that passes through the router
+/// appears to come from its public address.
+async fn is_among(caller: IpAddr, advertised: &[String]) -> bool {
+    for address in advertised
+        .iter()
+        .filter_map(|address| dial_address(address))
+    {
         let is_ours = match address.host {
             Host::Ip4(own) => caller == own,
             Host::Ip6(own) => caller == own,
@@ -275,33 +309,38 @@ fn state_of(error: RouterError) -> RouterState {
 /// The addresses for QUIC and TCP at what the owner typed: a host, with a port unless that is our
 /// own.
 fn typed_addresses(typed: &str, own_port: Option<u16>) -> Result<Vec<String>, NodeRefusal> {
-    let of_ip = |ip: IpAddr| format!("/ip{}/{ip}", if ip.is_ipv4() { 4 } else { 6 });
-    let of_name = |name: &str| read_domain(name).map(|name| format!("/dns/{name}"));
     let text = typed.trim();
-    let place = match (
-        text.parse::<IpAddr>(),
-        text.parse::<SocketAddr>(),
-        text.rsplit_once(':'),
-    ) {
-        (Ok(ip), ..) => Some(of_ip(ip)).zip(own_port),
-        (_, Ok(at), _) => Some((of_ip(at.ip()), at.port())),
-        (.., Some((name, port))) => of_name(name).zip(port.parse().ok()),
-        _ => of_name(text).zip(own_port),
+    let refusal = || NodeRefusal::NoPublicAddress {
+        address: text.to_owned(),
     };
 
-    let both = |(host, port)| {
-        announced(&[
-            format!("{host}/udp/{port}/quic-v1"),
-            format!("{host}/tcp/{port}"),
-        ])
-        .ok()
+    let (host, port) = parse_host_and_port(text, own_port).ok_or_else(refusal)?;
+    let quic = format!("{host}/udp/{port}/quic-v1");
+    let tcp = format!("{host}/tcp/{port}");
+    match announced(&[quic, tcp]) {
+        Ok(addresses) if any_is_public(&addresses) => Ok(addresses),
+        _ => Err(refusal()),
+    }
+}
+
+/// Parses `host` or `host:port`. The host is returned as the start of a multiaddress.
+fn parse_host_and_port(text: &str, default_port: Option<u16>) -> Option<(String, u16)> {
+    let ip_prefix = |ip: IpAddr| match ip {
+        IpAddr::V4(ip) => format!("/ip4/{ip}"),
+        IpAddr::V6(ip) => format!("/ip6/{ip}"),
     };
-    let addresses = place
-        .and_then(both)
-        .filter(|addresses| any_is_public(addresses));
-    addresses.ok_or_else(|| NodeRefusal::NoPublicAddress {
-        address: text.to_owned(),
-    })
+    if let Ok(ip) = text.parse::<IpAddr>() {
+        return Some((ip_prefix(ip), default_port?));
+    }
+    if let Ok(socket) = text.parse::<SocketAddr>() {
+        return Some((ip_prefix(socket.ip()), socket.port()));
+    }
+
+    let (name, port) = match text.rsplit_once(':') {
+        Some((name, port)) => (name, port.parse().ok()?),
+        None => (text, default_port?),
+    };
+    Some((format!("/dns/{}", read_domain(name)?), port))
 }
 
 #[cfg(test)]

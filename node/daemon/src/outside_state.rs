@@ -24,18 +24,19 @@ pub struct Outside {
 }
 
 impl Outside {
+    /// Reads `outside.toml` from the home.
     #[must_use]
     pub fn load(home: &Path) -> Self {
-        let (saving, problem, turn) = Default::default();
         Self {
             file: Mutex::new(OutsideFile::load(home)),
-            saving,
-            problem,
-            turn,
+            saving: tokio::sync::Mutex::default(),
+            problem: Mutex::default(),
+            turn: tokio::sync::Mutex::default(),
             home: home.into(),
         }
     }
 
+    /// A copy of the file's content.
     #[must_use]
     pub fn file(&self) -> OutsideFile {
         locked(&self.file).clone()

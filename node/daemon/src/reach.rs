@@ -29,13 +29,16 @@ impl Node {
     /// How this node can be reached, and which of its markets do not answer. A locked node can't be
     /// reached.
     pub async fn reach(&self) -> (NodeReach, Vec<MarketUrl>) {
-        let Ok(ours) = self.engine.output(Markets::List).await else {
+        let Ok(own_markets) = self.engine.output(Markets::List).await else {
             return (NodeReach::None, Vec::new());
         };
 
-        let mut asked = JoinSet::new();
-        for client in ours.iter().map(|market| self.markets.get(&market.access())) {
-            asked.spawn(async move {
+        let mut probes = JoinSet::new();
+        for client in own_markets
+            .iter()
+            .map(|market| self.markets.get(&market.access()))
+        {
+            probes.spawn(async move {
                 let answers = match client.answered_within(KNOWN_FOR) {
                     Some(answered) => answered,
                     None => client.about_within(ASKED_FOR).await.is_ok(),
@@ -44,7 +47,7 @@ impl Node {
             });
         }
 
-        let silent = asked
+        let silent = probes
             .join_all()
             .await
             .into_iter()
@@ -54,24 +57,20 @@ impl Node {
         let limited = self.limited_markets().await;
         let works = |url: &MarketUrl| !silent.contains(url) && !limited.contains(url);
 
-        (
-            reach_of(
-                &self.listening.told(),
-                ours.iter().any(|market| works(&market.url)),
-            ),
-            silent,
-        )
+        let has_market = own_markets.iter().any(|market| works(&market.url));
+        (reach_of(&self.listening.told(), has_market), silent)
     }
 
     /// Our markets that have refused us lately, for one of their limits.
     pub async fn limited_markets(&self) -> Vec<MarketUrl> {
-        let ours = self.engine.output(Markets::List).await.unwrap_or_default();
+        let own_markets = self.engine.output(Markets::List).await.unwrap_or_default();
         let is_limited = |market: &Market| {
             self.markets
                 .get(&market.access())
                 .was_limited_within(LIMIT_KNOWN_FOR)
         };
-        ours.into_iter()
+        own_markets
+            .into_iter()
             .filter(is_limited)
             .map(|market| market.url)
             .collect()
@@ -81,7 +80,7 @@ impl Node {
 /// Most homes have a public IPv6 address behind a router that lets nothing in, so a market comes
 /// before that.
 fn reach_of(addresses: &[String], has_market: bool) -> NodeReach {
-    if any_is_open_to_all(addresses) || !has_market && any_is_public(addresses) {
+    if any_is_open_to_all(addresses) || (!has_market && any_is_public(addresses)) {
         NodeReach::Direct
     } else if has_market {
         NodeReach::Market

@@ -81,24 +81,34 @@ impl Node {
 /// favour some nodes.
 #[must_use]
 pub fn one_for_each_place(addresses: &[String]) -> Vec<String> {
-    let best = |place: Vec<String>| {
-        place
+    let prefer_tcp = |endpoint: Vec<String>| {
+        endpoint
             .into_iter()
             .min_by_key(|address| !address.contains("/tcp/"))
     };
-    by_place(addresses).into_iter().filter_map(best).collect()
+    by_place(addresses)
+        .into_iter()
+        .filter_map(prefer_tcp)
+        .collect()
 }
 
 /// As many addresses as one dial takes: the first of each shard, then the second of each, and so
 /// on.
 #[must_use]
 pub fn across(shards: &[Member]) -> Vec<String> {
-    let each = Vec::from_iter(
-        shards
-            .iter()
-            .map(|member| one_for_each_place(&member.row.notice.addresses)),
-    );
-    let in_turn =
-        (0..ADDRESSES_MAX).flat_map(|rank| each.iter().filter_map(move |places| places.get(rank)));
-    in_turn.unique().take(ADDRESSES_MAX).cloned().collect()
+    let per_shard: Vec<Vec<String>> = shards
+        .iter()
+        .map(|member| one_for_each_place(&member.row.notice.addresses))
+        .collect();
+
+    let mut interleaved = Vec::new();
+    for rank in 0..ADDRESSES_MAX {
+        interleaved.extend(per_shard.iter().filter_map(|addresses| addresses.get(rank)));
+    }
+    interleaved
+        .into_iter()
+        .unique()
+        .take(ADDRESSES_MAX)
+        .cloned()
+        .collect()
 }

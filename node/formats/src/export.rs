@@ -6,7 +6,8 @@
 //! ```json
 //! {"allod":1,"exported":"2026-11-24T06:00:00Z","records":[
 //!  {"record":"contact/me","fields":{
-//!   "city":{"type":"text","value":"Paris","version":3,"at":"2026-11-01T10:00:00Z","source":"typed"}}}
+//!   "city":{"type":"text","value":"Paris","version":3,
+//!           "at":"2026-11-01T10:00:00Z","source":"typed"}}}
 //! ]}
 //! ```
 //!
@@ -32,7 +33,7 @@ pub const VERSION: u64 = 1;
 pub const RECORDS: &str = "records";
 /// The folder of an exported archive that holds the originals.
 pub const ORIGINALS: &str = "allod.originals";
-/// The member of a given field that says whether it counts as one's own.
+/// The member of a field that was received as a gift. It says whether the gift is accepted.
 pub const ACCEPTED: &str = "accepted";
 
 /// Whether this path, inside an archive or a folder, is that of an exported original.
@@ -137,16 +138,16 @@ impl<W: Write> Document<W> {
     /// Only JSON can mark a gift as not accepted. Other formats leave it out, since it would be
     /// imported again as one's own.
     pub fn add(&mut self, record: &Json) -> io::Result<bool> {
-        let waits = |field: &Json| field[ACCEPTED] == false;
+        let is_unaccepted = |field: &Json| field[ACCEPTED] == false;
         if let Some(fields) = record["fields"].as_object()
             && self.format != ExportFormat::Json
-            && fields.values().any(waits)
+            && fields.values().any(is_unaccepted)
         {
             self.waiting += 1;
-            let mut rest = fields.clone();
-            rest.retain(|_, field| !waits(field));
-            return Ok(rest.is_empty()
-                || self.add(&json!({ "record": record["record"], "fields": rest }))?);
+            let mut accepted = fields.clone();
+            accepted.retain(|_, field| !is_unaccepted(field));
+            return Ok(accepted.is_empty()
+                || self.add(&json!({ "record": record["record"], "fields": accepted }))?);
         }
 
         match self.format {
@@ -190,7 +191,7 @@ fn texts(field: &Json) -> Vec<String> {
         Json::Array(members) => members.iter().flat_map(texts).collect(),
         Json::Object(members) => members
             .iter()
-            .map(|(name, one)| format!("{name}: {}", texts(one).concat()))
+            .map(|(name, member)| format!("{name}: {}", texts(member).concat()))
             .collect(),
         other => vec![other.to_string()],
     }

@@ -193,6 +193,10 @@ pub fn record_name(words: &str) -> String {
 
 /// Reads a file in this process, and decodes all its records. The node calls [`confined::read`]
 /// instead.
+///
+/// # Errors
+/// An [`ImportError`] if the file is too large, has no known format, needs an answer from the user,
+/// or holds no record.
 pub fn read(bytes: &[u8], hints: Hints<'_>) -> Result<Imported, ImportError> {
     let Imported {
         format,
@@ -282,17 +286,15 @@ impl Collected {
         }
     }
 
+    /// Reports a skipped part of the file. Beyond the limits of the list, it is only counted.
     fn skip(&mut self, place: Position, reason: Reason) {
         if self.skipped.len() < SKIPS_MAX && self.skipped_bytes < SKIPS_MAX_BYTES {
             let skipped = Skipped { place, reason };
-            let quoted = |(_, fact): &(&str, Fact)| {
+            for (_, fact) in skipped.facts() {
                 if let Fact::Text(text) = fact {
-                    text.len()
-                } else {
-                    0
+                    self.skipped_bytes += text.len();
                 }
-            };
-            self.skipped_bytes += skipped.facts().iter().map(quoted).sum::<usize>();
+            }
             self.skipped.push(skipped);
         } else {
             self.skipped_more += 1;
@@ -300,7 +302,7 @@ impl Collected {
     }
 
     /// Adds a record, or skips it if it has no fields or too many.
-    fn take(&mut self, record: ImportItem, place: Position) -> Result<(), ImportError> {
+    fn take(&mut self, record: ImportItem, position: Position) -> Result<(), ImportError> {
         if self.records.len() >= RECORDS_MAX {
             return Err(ImportError::TooManyRecords);
         }
@@ -309,9 +311,9 @@ impl Collected {
         }
 
         match record.fields.len() {
-            0 => self.skip(place, Reason::NoValue {}),
+            0 => self.skip(position, Reason::NoValue {}),
             1..=FIELDS_PER_RECORD_MAX => self.records.push(&record),
-            many => self.skip(place, too_many_fields(many)),
+            count => self.skip(position, too_many_fields(count)),
         }
         Ok(())
     }
@@ -320,12 +322,12 @@ impl Collected {
     ///
     /// Beyond the budget no value is kept, so drafts stop growing, and [`Self::take`] refuses the
     /// file.
-    fn checked(&mut self, value: Value, place: &Position, what: &str) -> Option<Value> {
-        value
-            .checked()
-            .inspect_err(|_| self.skip(place.clone(), too_large(what)))
-            .ok()
-            .filter(|value| self.budget.takes_value(value))
+    fn checked(&mut self, value: Value, position: &Position, name: &str) -> Option<Value> {
+        let Ok(value) = value.checked() else {
+            self.skip(position.clone(), too_large(name));
+            return None;
+        };
+        self.budget.takes_value(&value).then_some(value)
     }
 
     fn finish(mut self, format: Format, notes: Notes) -> Encoded {

@@ -92,37 +92,21 @@ impl Invoice {
     /// # Errors
     /// The first member that is wrong.
     pub fn fields(&self) -> Result<Vec<(&'static str, Value)>, InvoiceError> {
-        let number = |name, text: &str| {
-            let fits =
-                text.contains(char::is_alphanumeric) && text.chars().count() <= NUMBER_MAX_CHARS;
-            fits.then(|| plain(text.trim()))
-                .ok_or(InvoiceError(name, "must have 1 to 40 characters"))
-        };
-        let day = |name, text: &str| {
-            Date::parse(text)
-                .map(|day| day.to_string())
-                .ok_or(InvoiceError(name, A_DAY))
-        };
-        let own = number("number", &self.number)?;
-        let issued = day("issue_date", &self.issue_date)?;
+        let number = checked_number("number", &self.number)?;
+        let issued = checked_date("issue_date", &self.issue_date)?;
         let due = self
             .due_date
             .as_deref()
-            .map(|due| day("due_date", due))
+            .map(|due| checked_date("due_date", due))
             .transpose()?;
-        let (lines, vat, total) = self.sums()?;
-        let paid = self
-            .paid_amount
-            .as_deref()
-            .map(|paid| amount("paid_amount", paid))
-            .transpose()?;
+        let Totals { lines, vat, total } = self.sums()?;
+        let paid = optional_amount("paid_amount", self.paid_amount.as_deref())?;
+
         if self.currency.len() != 3 || !self.currency.bytes().all(|byte| byte.is_ascii_uppercase())
         {
             return Err(InvoiceError("currency", "must be a code such as EUR"));
         }
 
-        let account =
-            |text| iban::parse(text).ok_or(InvoiceError("payment_account", "must be an IBAN"));
         if self
             .note
             .as_ref()
@@ -131,33 +115,36 @@ impl Invoice {
             return Err(InvoiceError("note", "has more than 2,000 characters"));
         }
 
+        let parse_iban =
+            |text| iban::parse(text).ok_or(InvoiceError("payment_account", "must be an IBAN"));
+        let account = self
+            .payment_account
+            .as_deref()
+            .map(parse_iban)
+            .transpose()?;
+        let preceding = self
+            .preceding_invoice
+            .as_deref()
+            .map(|number| checked_number("preceding_invoice", number))
+            .transpose()?;
+
         let texts = [
-            ("number", Some(own)),
+            ("number", Some(number)),
             ("date", Some(issued)),
             ("due", due),
             ("total", Some(with_cents(total))),
             ("vat", vat.map(with_cents)),
             ("payable", paid.map(|paid| with_cents(total - paid))),
             ("currency", Some(self.currency.clone())),
-            (
-                "iban",
-                self.payment_account.as_deref().map(account).transpose()?,
-            ),
-            (
-                "refers_to",
-                self.preceding_invoice
-                    .as_deref()
-                    .map(|it| number("preceding_invoice", it))
-                    .transpose()?,
-            ),
+            ("iban", account),
+            ("refers_to", preceding),
             ("text", self.note.clone()),
         ];
 
-        let mut fields = Vec::from_iter(
-            texts
-                .into_iter()
-                .filter_map(|(name, text)| Some((name, Value::text(text?)))),
-        );
+        let mut fields: Vec<_> = texts
+            .into_iter()
+            .filter_map(|(name, text)| Some((name, Value::text(text?))))
+            .collect();
         if !lines.is_empty() {
             fields.push(("lines", Value::List(lines)));
         }
@@ -166,19 +153,17 @@ impl Invoice {
         Ok(fields)
     }
 
-    /// The lines as text, the VAT and the total.
-    fn sums(&self) -> Result<(Vec<Scalar>, Option<Decimal>, Decimal), InvoiceError> {
-        let stated = |name, text: &Option<String>| {
-            text.as_deref().map(|text| amount(name, text)).transpose()
-        };
-        let vat = stated("vat_total", &self.vat_total)?;
-        let total = stated("total_with_vat", &self.total_with_vat)?;
+    /// Checks the lines, and computes what the invoice does not state.
+    fn sums(&self) -> Result<Totals, InvoiceError> {
+        let vat = optional_amount("vat_total", self.vat_total.as_deref())?;
+        let total = optional_amount("total_with_vat", self.total_with_vat.as_deref())?;
         if self.lines.is_empty() {
-            return Ok((
-                Vec::new(),
+            let total = total.ok_or(InvoiceError("total_with_vat", AN_AMOUNT))?;
+            return Ok(Totals {
+                lines: Vec::new(),
                 vat,
-                total.ok_or(InvoiceError("total_with_vat", AN_AMOUNT))?,
-            ));
+                total,
+            });
         }
 
         let bad_line = InvoiceError(
@@ -189,20 +174,22 @@ impl Invoice {
         let mut net = Decimal::ZERO;
         let mut tax = Decimal::ZERO;
         for line in &self.lines {
-            let number = |text: &Option<String>| stated("lines", text).map_err(|_| bad_line);
-            let own = amount("lines", &line.net_amount).map_err(|_| bad_line)?;
+            let number = |text: &Option<String>| {
+                optional_amount("lines", text.as_deref()).map_err(|_| bad_line)
+            };
+            let line_net = amount("lines", &line.net_amount).map_err(|_| bad_line)?;
             let rate = number(&line.vat_rate)?;
-            let is_rate =
+            let is_valid_rate =
                 rate.is_none_or(|rate| (Decimal::ZERO..=Decimal::ONE_HUNDRED).contains(&rate));
-            if !is_rate
+            if !is_valid_rate
                 || !(1..=NAME_MAX_CHARS).contains(&line.name.trim().chars().count())
                 || lines.len() == LINES_MAX
             {
                 return Err(bad_line);
             }
 
-            net += own;
-            tax += own * rate.unwrap_or_default() / Decimal::ONE_HUNDRED;
+            net += line_net;
+            tax += line_net * rate.unwrap_or_default() / Decimal::ONE_HUNDRED;
             let count = number(&line.quantity)?
                 .map(|count| format!("{} × ", count.normalize()))
                 .unwrap_or_default();
@@ -212,7 +199,7 @@ impl Invoice {
             lines.push(Scalar::Text(format!(
                 "{count}{}: {}{rate}",
                 plain(line.name.trim()),
-                with_cents(own)
+                with_cents(line_net)
             )));
         }
 
@@ -229,15 +216,20 @@ impl Invoice {
         }
 
         let total = total.unwrap_or(sum);
-        Ok((lines, Some(vat.unwrap_or(total - net)), total))
+        Ok(Totals {
+            lines,
+            vat: Some(vat.unwrap_or(total - net)),
+            total,
+        })
     }
 
+    /// The fields that hold the original in pieces, and its file name.
     fn original_fields(&self) -> Result<Vec<(&'static str, Value)>, InvoiceError> {
         let Some(encoded) = &self.original else {
             return Ok(Vec::new());
         };
 
-        let wrong = InvoiceError(
+        let invalid = InvoiceError(
             "original",
             "must be a PDF or XML file of at most 700 KiB, in Base64",
         );
@@ -245,21 +237,27 @@ impl Invoice {
             .decode(encoded.as_bytes())
             .ok()
             .filter(|bytes| bytes.len() <= ORIGINAL_MAX_BYTES)
-            .ok_or(wrong)?;
+            .ok_or(invalid)?;
         let is_xml = bytes
             .strip_prefix(b"\xEF\xBB\xBF")
             .unwrap_or(&bytes)
             .trim_ascii_start()
             .starts_with(b"<");
-        let ending = if is_pdf(&bytes) {
+        let extension = if is_pdf(&bytes) {
             "pdf"
+        } else if is_xml {
+            "xml"
         } else {
-            is_xml.then_some("xml").ok_or(wrong)?
+            return Err(invalid);
         };
+
         let pieces = bytes
             .chunks(PIECE_BYTES)
             .map(|piece| Value::Scalar(Scalar::Bytes(piece.to_vec())));
-        let name = ("file_name", Value::text(format!("{}.{ending}", self.id())));
+        let name = (
+            "file_name",
+            Value::text(format!("{}.{extension}", self.id())),
+        );
         Ok(ORIGINAL_FIELDS
             .into_iter()
             .zip(pieces)
@@ -268,7 +266,34 @@ impl Invoice {
     }
 }
 
-/// No sum of such amounts overflows.
+/// The lines of an invoice as text, with its VAT and its total.
+struct Totals {
+    lines: Vec<Scalar>,
+    vat: Option<Decimal>,
+    total: Decimal,
+}
+
+/// Validates an invoice number. Here and below, `name` is the member that an error names.
+fn checked_number(name: &'static str, text: &str) -> Result<String, InvoiceError> {
+    if !text.contains(char::is_alphanumeric) || text.chars().count() > NUMBER_MAX_CHARS {
+        return Err(InvoiceError(name, "must have 1 to 40 characters"));
+    }
+    Ok(plain(text.trim()))
+}
+
+fn checked_date(name: &'static str, text: &str) -> Result<String, InvoiceError> {
+    let date = Date::parse(text).ok_or(InvoiceError(name, A_DAY))?;
+    Ok(date.to_string())
+}
+
+fn optional_amount(
+    name: &'static str,
+    text: Option<&str>,
+) -> Result<Option<Decimal>, InvoiceError> {
+    text.map(|text| amount(name, text)).transpose()
+}
+
+/// Parses an amount that is small enough that no sum of such amounts overflows.
 fn amount(name: &'static str, text: &str) -> Result<Decimal, InvoiceError> {
     let amount = Decimal::from_str_exact(text)
         .ok()

@@ -31,6 +31,7 @@ pub fn to_typed(value: &Value) -> Json {
     )
 }
 
+/// Converts a value, and uses `member` for each member of a list or map.
 fn with_members(value: &Value, member: fn(&Scalar) -> Json) -> Json {
     match value {
         Value::Scalar(scalar) => scalar_to_json(scalar),
@@ -60,21 +61,21 @@ pub fn scalar_to_json(scalar: &Scalar) -> Json {
 }
 
 /// Parses JSON as a value of this type, and checks its size.
+///
+/// # Errors
+/// A [`ValueError`] if the JSON has another type or shape, or the value exceeds a limit.
 pub fn from_json(expected: Type, json: &Json) -> Result<Value, ValueError> {
     match (expected, json) {
-        (Type::List, Json::Array(items)) => Value::List(
-            items
-                .iter()
-                .map(member_from_json)
-                .collect::<Result<_, _>>()?,
-        )
-        .checked(),
+        (Type::List, Json::Array(items)) => {
+            let members = items.iter().map(member_from_json);
+            Value::List(members.collect::<Result<_, _>>()?).checked()
+        }
         (Type::Map, Json::Object(pairs)) => {
             let mut pairs = pairs
                 .iter()
                 .map(|(name, member)| Ok((name.clone(), member_from_json(member)?)))
                 .collect::<Result<Vec<_>, ValueError>>()?;
-            pairs.sort_by(|a, b| a.0.cmp(&b.0));
+            pairs.sort_by(|(left, _), (right, _)| left.cmp(right));
             Value::Map(pairs).checked()
         }
         (Type::List | Type::Map, _) => Err(not_a(expected, json)),
@@ -112,14 +113,17 @@ pub fn untyped_scalar(json: &Json) -> Option<Scalar> {
 }
 
 fn member_from_json(json: &Json) -> Result<Scalar, ValueError> {
-    if let Json::Object(pairs) = json {
-        let typed = (pairs.len() == 2).then(|| (pairs.get("type"), pairs.get("value")));
-        let Some((Some(Json::String(word)), Some(value))) = typed else {
-            return Err(ValueError::Shape);
-        };
-        return scalar_from_json(Type::parse(word).ok_or(ValueError::Shape)?, value);
+    let Json::Object(pairs) = json else {
+        return untyped_scalar(json).ok_or(ValueError::Shape);
+    };
+
+    match (pairs.get("type"), pairs.get("value")) {
+        (Some(Json::String(type_name)), Some(value)) if pairs.len() == 2 => {
+            let expected = Type::parse(type_name).ok_or(ValueError::Shape)?;
+            scalar_from_json(expected, value)
+        }
+        _ => Err(ValueError::Shape),
     }
-    untyped_scalar(json).ok_or(ValueError::Shape)
 }
 
 fn scalar_from_json(expected: Type, json: &Json) -> Result<Scalar, ValueError> {
@@ -151,6 +155,7 @@ fn not_a(expected: Type, json: &Json) -> ValueError {
     ValueError::NotA { expected, text }
 }
 
+/// The members of a JSON object.
 pub(crate) type Members = Map<String, Json>;
 
 /// Deserialises an integer as JSON Schema defines it, which includes `30.0`.

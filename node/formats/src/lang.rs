@@ -44,9 +44,10 @@ impl Lang {
     #[must_use]
     #[cfg(not(target_arch = "wasm32"))]
     pub fn of_system() -> Self {
-        let read = |name: &str| std::env::var(name).ok().filter(|value| !value.is_empty());
-        Self::of_environment(|name| {
-            read(name).or_else(|| (name == "LANG").then(allod_platform::desktop::language)?)
+        Self::of_environment(|name| match std::env::var(name) {
+            Ok(value) if !value.is_empty() => Some(value),
+            _ if name == "LANG" => allod_platform::desktop::language(),
+            _ => None,
         })
     }
 

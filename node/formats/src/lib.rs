@@ -6,9 +6,11 @@
 //! - [`export`] writes records as JSON, vCard, CSV or iCalendar.
 //! - [`json`] converts values to and from JSON, and [`time_text`] converts times to and from text.
 //! - [`offer`] reads and writes an offer's file.
+//! - [`invoice`] checks an invoice that a company sends, and makes the fields of its record.
 //! - [`payee`] finds out from a bank's label who was paid.
+//! - [`mime`] takes the text and the files out of a mail, and `reply` reads the answer to a letter.
 //! - [`qr`] draws and reads QR codes.
-//! - [`lang`] names the supported languages, and [`text`] has helpers for untrusted text.
+//! - [`lang`] names the supported languages, and [`text`] sanitises untrusted text.
 //!
 //! The parts that need the sandbox or a disk are left out of WebAssembly.
 //!
@@ -17,7 +19,8 @@
 //! ```
 //! use allod_formats::import::{self, Format, Hints};
 //!
-//! let card = b"BEGIN:VCARD\r\nVERSION:3.0\r\nFN:Ida Moreau\r\nEMAIL:ida@example.org\r\nEND:VCARD\r\n";
+//! let card = b"BEGIN:VCARD\r\nVERSION:3.0\r\nFN:Ida Moreau\r\n\
+//!     EMAIL:ida@example.org\r\nEND:VCARD\r\n";
 //! let imported = import::read(card, Hints::of("ida.vcf", None, None)).unwrap();
 //!
 //! assert_eq!(imported.format, Format::VCard);

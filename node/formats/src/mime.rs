@@ -26,12 +26,12 @@ pub fn text(mail: &Message<'_>) -> String {
 
 /// The plain version and the HTML version as text. They are equal if the mail has only one.
 pub(crate) fn versions(mail: &Message<'_>) -> [String; 2] {
-    let words = |id: &u32| match &mail.part(*id)?.body {
+    let text_of_part = |id: &u32| match &mail.part(*id)?.body {
         PartType::Text(text) => Some(text.to_string()),
         PartType::Html(text) => Some(html::text(text)),
         _ => None,
     };
-    [&mail.text_body, &mail.html_body].map(|parts| parts.iter().filter_map(words).join("\n"))
+    [&mail.text_body, &mail.html_body].map(|parts| parts.iter().filter_map(text_of_part).join("\n"))
 }
 
 /// A part's media type in lower case, such as `application/pdf`.
@@ -40,10 +40,14 @@ pub(crate) fn versions(mail: &Message<'_>) -> [String; 2] {
     expect(dead_code, reason = "a phone reads no mail")
 )]
 pub(crate) fn media_type(part: &MessagePart<'_>) -> String {
-    let named = part
-        .content_type()
-        .map(|of| format!("{}/{}", of.ctype(), of.subtype().unwrap_or_default()));
-    named
+    let declared = part.content_type().map(|content_type| {
+        format!(
+            "{}/{}",
+            content_type.ctype(),
+            content_type.subtype().unwrap_or_default()
+        )
+    });
+    declared
         .unwrap_or_else(|| "text/plain".to_owned())
         .to_ascii_lowercase()
 }
@@ -55,8 +59,8 @@ pub(crate) fn media_type(part: &MessagePart<'_>) -> String {
     expect(dead_code, reason = "a phone reads no mail")
 )]
 pub(crate) fn content(mail: &Message<'_>, part: &MessagePart<'_>) -> Option<Vec<u8>> {
-    if let (PartType::Binary(bytes) | PartType::InlineBinary(bytes), false) =
-        (&part.body, part.is_encoding_problem)
+    if let PartType::Binary(bytes) | PartType::InlineBinary(bytes) = &part.body
+        && !part.is_encoding_problem
     {
         return Some(bytes.to_vec());
     }
@@ -64,17 +68,13 @@ pub(crate) fn content(mail: &Message<'_>, part: &MessagePart<'_>) -> Option<Vec<
     let raw = mail
         .raw_message
         .get(part.offset_body as usize..part.offset_end as usize)?;
-    match part
-        .content_transfer_encoding()
-        .unwrap_or_default()
-        .trim()
-        .to_ascii_lowercase()
-        .as_str()
-    {
+    let encoding = part.content_transfer_encoding().unwrap_or_default();
+    match encoding.trim().to_ascii_lowercase().as_str() {
         "base64" => {
             // RFC 2045 has all other characters ignored.
             let is_digit = |byte: &u8| byte.is_ascii_alphanumeric() || b"+/=".contains(byte);
-            base64_decode(&Vec::from_iter(raw.iter().copied().filter(is_digit)))
+            let digits: Vec<u8> = raw.iter().copied().filter(is_digit).collect();
+            base64_decode(&digits)
         }
         "quoted-printable" => quoted_printable_decode(raw),
         _ => Some(raw.to_vec()),

@@ -22,7 +22,7 @@ use allod_protocol::{
         path::FieldPath,
         purpose::Purpose,
         time::Timestamp,
-        value::{Decimal, Scalar, Type, Value},
+        value::{Scalar, Type, Value},
     },
     sharing::clauses::sets::READY,
     wire::{
@@ -67,6 +67,9 @@ pub struct Defaults {
 
 /// Reads a file's bytes as an offer that is issued `now`. The result is within the limits of the
 /// wire.
+///
+/// # Errors
+/// An [`OfferError`] that names the first member that is wrong.
 pub fn read(bytes: &[u8], now: Timestamp, defaults: &Defaults) -> Result<Offer, OfferError> {
     from_value(&parse(bytes)?, now, defaults)
 }
@@ -91,49 +94,45 @@ pub fn from_value(json: &Json, now: Timestamp, defaults: &Defaults) -> Result<Of
             .required("category")?
             .word(Category::iter().map(Category::as_str), Category::parse)?,
     };
-    let purpose = file
-        .get("purpose")
-        .map(|purpose| purpose.word(Purpose::all(), |word| Purpose::parse(word).ok()));
+    let areas = file.list("areas", |area| area.parsed(Fault::Area, Area::parse))?;
+    let until = match file.get("valid") {
+        Some(valid) => read_valid_until(&valid, now)?,
+        None => now.after(DEFAULT_SPAN),
+    };
+    let requires = file.list("requires", |member| criterion(member, &price.currency))?;
+    let facts = match file.get("facts") {
+        Some(facts) => read_facts(facts, category)?,
+        None => Vec::new(),
+    };
+    let asks = file.list("asks", |path| path.parsed(Fault::Path, askable))?;
+    let purpose = match file.get("purpose") {
+        Some(purpose) => purpose.word(Purpose::all(), |word| Purpose::parse(word).ok())?,
+        None => Purpose::parse("CustomerCare").expect("it is a term of the list"),
+    };
+    let retention = match file.get("keeps") {
+        Some(keeps) => keeps.parsed(Fault::Keeps, kept_for)?,
+        None => DEFAULT_SPAN,
+    };
+    let terms = file.list("terms", terms_code)?;
 
     let offer = Offer {
         name,
         category,
-        areas: file
-            .list("areas", |area| area.parsed(Fault::Area, Area::parse))?
-            .unwrap_or(defaults.areas.clone()),
+        areas: areas.unwrap_or_else(|| defaults.areas.clone()),
         issued: now,
-        until: file
-            .get("valid")
-            .map_or(Ok(now.after(DEFAULT_SPAN)), |valid| until(&valid, now))?,
-        requires: file
-            .list("requires", |one| criterion(one, &price.currency))?
-            .unwrap_or_default(),
+        until,
+        requires: requires.unwrap_or_default(),
         price,
-        facts: file
-            .get("facts")
-            .map_or(Ok(Vec::new()), |facts| read_facts(facts, category))?,
-        asks: file
-            .list("asks", |path| path.parsed(Fault::Path, askable))?
-            .unwrap_or_default(),
-        purpose: purpose.unwrap_or_else(|| {
-            Ok(Purpose::parse("CustomerCare").expect("it is a term of the list"))
-        })?,
-        keeps_s: file
-            .get("keeps")
-            .map_or(Ok(DEFAULT_SPAN), |keeps| {
-                keeps.parsed(Fault::Keeps, kept_for)
-            })?
-            .as_secs(),
-        terms: file
-            .list("terms", terms_code)?
-            .unwrap_or(defaults.terms.clone()),
+        facts,
+        asks: asks.unwrap_or_default(),
+        purpose,
+        keeps_s: retention.as_secs(),
+        terms: terms.unwrap_or_else(|| defaults.terms.clone()),
     };
-
-    if offer.is_within_limits() {
-        Ok(offer)
-    } else {
-        Err(OfferError::of_file(Fault::TooLarge, String::new()))
+    if !offer.is_within_limits() {
+        return Err(OfferError::of_file(Fault::TooLarge, String::new()));
     }
+    Ok(offer)
 }
 
 /// The file of an offer with a single payment, as `--price AMOUNT` makes it. A caller may add
@@ -146,17 +145,15 @@ pub fn plain(name: &str, price: &Amount) -> Json {
 /// An offer as its file. `valid` is the moment of its end.
 #[must_use]
 pub fn write(offer: &Offer) -> Json {
-    let criterion = |criterion: &Criterion| {
-        let bound = |bound: Option<Decimal>| bound.map(|bound| bound.to_string());
-        let is = criterion.is.as_ref().map(scalar_to_json);
-        without_nulls(
-            json!({ "answer": criterion.answer, "min": bound(criterion.min), "max": bound(criterion.max), "is": is }),
-        )
-    };
+    let facts: Json = offer
+        .facts
+        .iter()
+        .map(|(name, value)| (name.clone(), scalar_to_json(value)))
+        .collect();
     let units = [(365 * 86_400, 'y'), (86_400, 'd'), (3_600, 'h'), (60, 'm')];
     let (seconds, unit) = units
         .into_iter()
-        .find(|unit| offer.keeps_s.is_multiple_of(unit.0))
+        .find(|(seconds, _)| offer.keeps_s.is_multiple_of(*seconds))
         .unwrap_or((1, 's'));
 
     json!({
@@ -165,13 +162,22 @@ pub fn write(offer: &Offer) -> Json {
         "areas": offer.areas.iter().map(Area::as_str).collect::<Json>(),
         "valid": time_text::rfc3339(offer.until),
         "price": price::write(&offer.price),
-        "requires": offer.requires.iter().map(criterion).collect::<Json>(),
-        "facts": offer.facts.iter().map(|(name, value)| (name.clone(), scalar_to_json(value))).collect::<Json>(),
+        "requires": offer.requires.iter().map(criterion_to_json).collect::<Json>(),
+        "facts": facts,
         "asks": offer.asks.iter().map(FieldPath::text).collect::<Json>(),
         "purpose": offer.purpose.as_str(),
         "keeps": format!("{}{unit}", offer.keeps_s / seconds),
         "terms": offer.terms,
     })
+}
+
+fn criterion_to_json(criterion: &Criterion) -> Json {
+    without_nulls(json!({
+        "answer": criterion.answer,
+        "min": criterion.min.map(|min| min.to_string()),
+        "max": criterion.max.map(|max| max.to_string()),
+        "is": criterion.is.as_ref().map(scalar_to_json),
+    }))
 }
 
 fn without_nulls(mut object: Json) -> Json {
@@ -181,7 +187,7 @@ fn without_nulls(mut object: Json) -> Json {
     object
 }
 
-fn until(valid: &Member<'_>, now: Timestamp) -> Result<Timestamp, OfferError> {
+fn read_valid_until(valid: &Member<'_>, now: Timestamp) -> Result<Timestamp, OfferError> {
     let is_allowed = |until: &Timestamp| *until > now && until.since(now) <= OFFER_LIFETIME_MAX;
     valid.parsed(Fault::Valid, |text| {
         time_text::parse_time(text, Meaning::Until, now, &TimeZone::system()).filter(is_allowed)
@@ -193,15 +199,13 @@ fn kept_for(text: &str) -> Option<Duration> {
 }
 
 fn askable(text: &str) -> Option<FieldPath> {
-    let is_answer = |path: &FieldPath| path.record.kind.as_str() == "answer";
-    let exists = |path: &FieldPath| {
-        if is_answer(path) {
-            ComputedAnswer::parse(text).is_some()
-        } else {
-            !path.record.kind.is_reserved()
-        }
+    let path: FieldPath = text.parse().ok()?;
+    let is_askable = if path.record.kind.as_str() == "answer" {
+        ComputedAnswer::parse(text).is_some()
+    } else {
+        !path.record.kind.is_reserved()
     };
-    text.parse().ok().filter(exists)
+    is_askable.then_some(path)
 }
 
 fn terms_code(code: Member<'_>) -> Result<String, OfferError> {
@@ -223,58 +227,52 @@ fn criterion(member: Member<'_>, currency: &str) -> Result<Criterion, OfferError
         .word(names, ComputedAnswer::parse)?;
 
     // An amount is always in the currency of the price.
-    let number = |number: Member<'_>| match number.json.as_str().and_then(Amount::parse) {
+    let read_number = |number: Member<'_>| match number.json.as_str().and_then(Amount::parse) {
         Some(amount) if amount.currency == currency => Ok(amount.decimal()),
         _ => number.number(),
     };
-    let is = |is: Member<'_>| match answer {
-        ComputedAnswer::Over18 => is
+    let read_exact = |value: Member<'_>| match answer {
+        ComputedAnswer::Over18 => value
             .json
             .as_bool()
             .map(Scalar::Boolean)
-            .ok_or_else(|| is.error(Fault::Boolean)),
-        ComputedAnswer::HomeArea => is
+            .ok_or_else(|| value.error(Fault::Boolean)),
+        ComputedAnswer::HomeArea => value
             .parsed(Fault::Area, Area::parse)
             .map(|area| Scalar::Text(area.to_string())),
-        _ => number(is).map(Scalar::Decimal),
+        _ => read_number(value).map(Scalar::Decimal),
     };
-    let [min, max] = ["min", "max"].map(|bound| member.get(bound).map(number).transpose());
-    let min = min?;
-    let max = max?;
-    let is = member.get("is").map(is).transpose()?;
+    let min = member.get("min").map(read_number).transpose()?;
+    let max = member.get("max").map(read_number).transpose()?;
+    let is = member.get("is").map(read_exact).transpose()?;
+
     let has_order = !matches!(answer, ComputedAnswer::Over18 | ComputedAnswer::HomeArea);
     let can_be_met = match (min, max) {
         (None, None) => is.is_some(),
         (Some(min), Some(max)) => has_order && min.millionths() <= max.millionths(),
         _ => has_order,
     };
-
-    let criterion = Criterion {
+    if !can_be_met {
+        return Err(member.error(Fault::Criterion));
+    }
+    Ok(Criterion {
         answer: answer.as_str().to_owned(),
         min,
         max,
         is,
-    };
-    if can_be_met {
-        Ok(criterion)
-    } else {
-        Err(member.error(Fault::Criterion))
-    }
+    })
 }
 
 fn read_facts(member: Member<'_>, category: Category) -> Result<Vec<(String, Scalar)>, OfferError> {
     let known = facts::of(category);
-    let member = member.object(
-        &known
-            .iter()
-            .map(|fact| fact.name.as_str())
-            .collect::<Vec<_>>(),
-    )?;
-    let mut read = Vec::new();
-    for (fact, value) in known
-        .iter()
-        .filter_map(|fact| Some((fact, member.get(&fact.name)?)))
-    {
+    let names: Vec<_> = known.iter().map(|fact| fact.name.as_str()).collect();
+    let member = member.object(&names)?;
+
+    let mut values = Vec::new();
+    for fact in known {
+        let Some(value) = member.get(&fact.name) else {
+            continue;
+        };
         let scalar = match (fact.of, from_json(fact.of, value.json)) {
             (Type::Decimal, _) => Scalar::Decimal(value.number()?),
             (Type::Integer, Ok(Value::Scalar(Scalar::Integer(whole @ 0..1_000_000_000)))) => {
@@ -285,9 +283,9 @@ fn read_facts(member: Member<'_>, category: Category) -> Result<Vec<(String, Sca
             (Type::Boolean, _) => return Err(value.error(Fault::Boolean)),
             _ => Scalar::Text(value.line(SHORT_TEXT_MAX_BYTES)?),
         };
-        read.push((fact.name.clone(), scalar));
+        values.push((fact.name.clone(), scalar));
     }
 
-    read.sort_by(|one, other| one.0.cmp(&other.0));
-    Ok(read)
+    values.sort_by(|(left, _), (right, _)| left.cmp(right));
+    Ok(values)
 }

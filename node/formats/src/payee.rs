@@ -61,7 +61,7 @@ impl Payee {
 /// Normalises a text to lowercase, without accents, and with one space between its words.
 #[must_use]
 pub fn key(name: &str) -> String {
-    let bare: String = match name.is_ascii() {
+    let unaccented: String = match name.is_ascii() {
         true => name.to_ascii_lowercase(),
         false => name
             .to_lowercase()
@@ -70,11 +70,12 @@ pub fn key(name: &str) -> String {
             .collect(),
     };
 
-    if bare.chars().all(char::is_alphanumeric) {
-        return bare;
+    if unaccented.chars().all(char::is_alphanumeric) {
+        return unaccented;
     }
 
-    bare.split(|letter: char| !letter.is_alphanumeric())
+    unaccented
+        .split(|letter: char| !letter.is_alphanumeric())
         .filter(|word| !word.is_empty())
         .collect::<Vec<_>>()
         .join(" ")

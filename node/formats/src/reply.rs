@@ -50,7 +50,7 @@ pub struct Contents {
     pub is_cut: bool,
     /// What it says of another mail, if it is a mail server's report.
     pub delivery: Option<Delivery>,
-    /// Those of the sought words that stand anywhere in it.
+    /// Those of the search terms that occur anywhere in it.
     pub quotes: Vec<String>,
     pub files: Vec<Attachment>,
 }
@@ -64,13 +64,13 @@ pub struct Attachment {
     pub bytes: Vec<u8>,
 }
 
-/// Reads a mail in the sandbox, and looks in it for the `sought` words, which are in lower case.
-/// This blocks.
-pub fn read(mail: &[u8], sought: &[String]) -> Result<Contents, Stopped> {
-    receive(REPLY.run(&sought, Cursor::new(mail), Some(mail.len() as u64))?)
+/// Reads a mail in the sandbox, and looks in it for the `search_terms` words, which are in lower
+/// case. This blocks.
+pub fn read(mail: &[u8], search_terms: &[String]) -> Result<Contents, Stopped> {
+    receive(REPLY.run(&search_terms, Cursor::new(mail), Some(mail.len() as u64))?)
 }
 
-/// Takes what a child sends, within the limits.
+/// Reads and validates what a child sends about one mail.
 pub fn receive<F: Read + Seek>(mut stream: Stream<F>) -> Result<Contents, Stopped> {
     let mut contents = stream.json::<Contents>(SUMMARY_MAX_BYTES)?.cleaned();
     for file in &mut contents.files {
@@ -81,8 +81,8 @@ pub fn receive<F: Read + Seek>(mut stream: Stream<F>) -> Result<Contents, Stoppe
 }
 
 fn send(parent: &Parent) -> io::Result<()> {
-    let sought: Vec<String> = parent.order()?;
-    let contents = Contents::of(&parent.whole_file()?, &sought);
+    let search_terms: Vec<String> = parent.order()?;
+    let contents = Contents::of(&parent.whole_file()?, &search_terms);
     parent.send_json(&contents)?;
     contents
         .files
@@ -93,9 +93,9 @@ fn send(parent: &Parent) -> io::Result<()> {
 impl Contents {
     /// Parses a mail in this process. Only the child, tests and fuzzers do that.
     #[must_use]
-    pub fn of(bytes: &[u8], sought: &[String]) -> Self {
+    pub fn of(bytes: &[u8], search_terms: &[String]) -> Self {
         let mut contents = Self::default();
-        contents.look_for(sought, bytes);
+        contents.look_for(search_terms, bytes);
         let Some(mail) = mime::parse(bytes) else {
             return Self {
                 is_cut: true,
@@ -105,7 +105,10 @@ impl Contents {
 
         contents.gather(&mail);
         for part in mail.parts.iter().filter(|part| !part.is_multipart()) {
-            contents.look_for(sought, &mime::content(&mail, part).unwrap_or_default());
+            contents.look_for(
+                search_terms,
+                &mime::content(&mail, part).unwrap_or_default(),
+            );
         }
 
         // Mail servers often cut or garble the mail that they return, and their report must still
@@ -122,9 +125,9 @@ impl Contents {
         contents.cleaned()
     }
 
-    fn look_for(&mut self, sought: &[String], bytes: &[u8]) {
+    fn look_for(&mut self, search_terms: &[String], bytes: &[u8]) {
         let lower = bytes.to_ascii_lowercase();
-        for word in sought {
+        for word in search_terms {
             if !self.quotes.contains(word)
                 && memchr::memmem::find(&lower, word.as_bytes()).is_some()
             {
@@ -140,7 +143,7 @@ impl Contents {
             let media = mime::media_type(part);
             let is_attached = part
                 .content_disposition()
-                .is_some_and(|how| how.is_attachment());
+                .is_some_and(|disposition| disposition.is_attachment());
             let is_logo =
                 media.starts_with("image/") && !is_attached && part.content_id().is_some();
             let name = part
@@ -179,8 +182,9 @@ impl Contents {
         let text = plain_lines(&self.text);
         let lines = text.trim().lines().map(str::trim_end);
         let text = lines
-            .dedup_by(|one, next| one.is_empty() && next.is_empty())
+            .dedup_by(|line, next| line.is_empty() && next.is_empty())
             .join("\n");
+
         self.is_cut |= text.chars().count() > TEXT_MAX || self.files.len() > FILES_MAX;
         self.text = text
             .chars()
@@ -194,10 +198,8 @@ impl Contents {
             // The end of a name says what the file is.
             let name = plain(file.name.rsplit(['/', '\\']).next().unwrap_or_default());
             let name: String = name.chars().tail(NAME_MAX).collect();
-            file.name = Some(name.trim())
-                .filter(|name| !name.is_empty())
-                .unwrap_or("file")
-                .to_owned();
+            let name = name.trim();
+            file.name = if name.is_empty() { "file" } else { name }.to_owned();
         }
         self
     }

@@ -1,9 +1,9 @@
-//! Makes a backup: a snapshot of the rows and the vault, sealed into an anonymous file.
+//! Writes a backup: a snapshot of the rows and the vault, sealed into an anonymous file.
 //!
-//! The engine's thread writes it in pieces, and goes on serving in between. It is still of one
-//! moment: before a commit changes a row that is not copied yet, that row is set aside as it was.
-//! The caller can then download the file at any speed. It is on the home's disk, and disappears
-//! when it is closed or the process dies.
+//! The engine's thread writes it in chunks, and goes on serving in between. It is still a snapshot
+//! of one moment: before a commit changes a row that is not copied yet, the row's old value is
+//! preserved. The caller can then download the file at any speed. It is on the home's disk, and
+//! disappears when it is closed or the process dies.
 
 use std::{
     collections::BTreeMap,
@@ -25,11 +25,11 @@ use rand_core::CryptoRng;
 
 use crate::config::Settings;
 
-/// A piece ends with the page that takes it beyond this size. That is a few milliseconds of work.
+/// A chunk ends with the page that takes it beyond this size. That is a few milliseconds of work.
 const PIECE_BYTES: usize = 256 << 10;
 /// The rows of a page where each page costs a round trip.
 const REMOTE_PAGE_ROWS: usize = 512;
-/// What a row that is set aside takes in memory besides its own bytes.
+/// What a preserved row takes in memory besides its own bytes.
 const ROW_BYTES: usize = 96;
 
 /// A backup that nobody has fetched yet.
@@ -41,7 +41,7 @@ pub struct BackupFile {
     pub about: About,
 }
 
-/// What a backup keeps of these settings.
+/// The metadata of a backup of a home with these settings.
 #[must_use]
 pub fn about(settings: &Settings) -> About {
     let Settings {
@@ -98,17 +98,15 @@ impl Making {
         })
     }
 
-    /// Sets aside what a batch is about to change. It must be called before each commit.
+    /// Preserves the rows that a batch is about to change. It must be called before each commit.
     pub fn before_commit(&mut self, view: &dyn View, batch: &Batch) -> StoreResult<()> {
-        let is_needed =
-            |key: &&[u8]| Some(*key) > self.after.as_deref() && !self.aside.contains_key(*key);
-        let keys = Vec::from_iter(
-            batch
-                .writes()
-                .map(|(key, _)| key)
-                .filter(is_needed)
-                .map(<[u8]>::to_vec),
-        );
+        let keys: Vec<Vec<u8>> = batch
+            .writes()
+            .map(|(key, _)| key)
+            .filter(|key| Some(*key) > self.after.as_deref() && !self.aside.contains_key(*key))
+            .map(<[u8]>::to_vec)
+            .collect();
+
         view.prefetch(&keys)?;
         for key in keys {
             let value = view.get(&key)?;
@@ -118,13 +116,14 @@ impl Making {
         Ok(())
     }
 
-    /// Copies the next piece, and returns whether that was the last.
+    /// Copies the next chunk, and returns whether that was the last.
     pub fn copy_piece(&mut self, view: &dyn View) -> Result<bool, WriteError> {
         let limit = if view.is_remote() {
             REMOTE_PAGE_ROWS
         } else {
             BACKUP_PAGE_ROWS
         };
+
         let mut read_bytes = 0;
         while read_bytes < PIECE_BYTES {
             let page = view.scan(&[], self.after.as_deref(), limit)?;
@@ -133,21 +132,18 @@ impl Making {
                 .iter()
                 .map(|(key, value)| key.len() + value.len())
                 .sum::<usize>();
-            let mut rows =
-                BTreeMap::from_iter(page.into_iter().map(|(key, value)| (key, Some(value))));
-            while let Some(first) = self.aside.first_entry()
-                && self.after.as_ref().is_none_or(|last| first.key() <= last)
-            {
-                let (key, value) = first.remove_entry();
-                self.aside_bytes -= size_bytes(&key, value.as_deref());
-                rows.insert(key, value);
+
+            let mut rows = page
+                .into_iter()
+                .map(|(key, value)| (key, Some(value)))
+                .collect();
+            self.substitute_preserved(&mut rows);
+            for (key, value) in rows {
+                if let Some(value) = value {
+                    self.writer.row(&key, &value)?;
+                }
             }
 
-            for (key, value) in rows {
-                value
-                    .iter()
-                    .try_for_each(|value| self.writer.row(&key, value))?;
-            }
             if self.after.is_none() {
                 return Ok(true);
             }
@@ -155,7 +151,19 @@ impl Making {
         Ok(false)
     }
 
-    /// Ends the file after the last piece, and rewinds it.
+    /// Moves the preserved rows up to the end of this page into it. They replace what the store has
+    /// now.
+    fn substitute_preserved(&mut self, page: &mut BTreeMap<Vec<u8>, Option<Vec<u8>>>) {
+        while let Some(first) = self.aside.first_entry()
+            && self.after.as_ref().is_none_or(|last| first.key() <= last)
+        {
+            let (key, value) = first.remove_entry();
+            self.aside_bytes -= size_bytes(&key, value.as_deref());
+            page.insert(key, value);
+        }
+    }
+
+    /// Ends the file after the last chunk, and rewinds it.
     pub fn end(self) -> io::Result<BackupFile> {
         let (mut file, size_bytes) = self.writer.end()?;
         file.rewind()?;
@@ -166,7 +174,7 @@ impl Making {
         })
     }
 
-    /// The memory that the rows take which are set aside.
+    /// The memory that the preserved rows take.
     #[must_use]
     pub const fn aside_bytes(&self) -> usize {
         self.aside_bytes

@@ -79,7 +79,7 @@ pub struct Settings {
     /// addresses.
     #[serde(default, deserialize_with = "read_announced")]
     pub announce: Vec<String>,
-    /// Whether the node forwards other nodes' hints. By default a vendor's node does, and a
+    /// Whether the node forwards other nodes' hints. By default a company's node does, and a
     /// person's does not.
     pub carry: Option<bool>,
     #[serde(default)]
@@ -106,15 +106,15 @@ pub struct GatewaySettings {
 }
 
 impl GatewaySettings {
-    /// These settings, with each one replaced that `typed` has.
+    /// These settings, with each one replaced that `overrides` has.
     #[must_use]
-    pub fn overridden_by(self, typed: Self) -> Self {
+    pub fn overridden_by(self, overrides: Self) -> Self {
         Self {
-            address: typed.address.or(self.address),
-            tls_cert: typed.tls_cert.or(self.tls_cert),
-            tls_key: typed.tls_key.or(self.tls_key),
-            announce: typed.announce.or(self.announce),
-            private_webhooks: typed.private_webhooks || self.private_webhooks,
+            address: overrides.address.or(self.address),
+            tls_cert: overrides.tls_cert.or(self.tls_cert),
+            tls_key: overrides.tls_key.or(self.tls_key),
+            announce: overrides.announce.or(self.announce),
+            private_webhooks: overrides.private_webhooks || self.private_webhooks,
         }
     }
 }
@@ -137,13 +137,12 @@ struct AnyFormat {
 
 /// The wildcard addresses for IPv4 and IPv6 at this port. For port 0 the system chooses one, once.
 fn listen_everywhere(port: u16) -> Vec<String> {
-    let of = |ip: &str| {
-        [
-            format!("{ip}/udp/{port}/quic-v1"),
-            format!("{ip}/tcp/{port}"),
-        ]
-    };
-    ["/ip4/0.0.0.0", "/ip6/::"].map(of).concat()
+    let mut addresses = Vec::new();
+    for ip in ["/ip4/0.0.0.0", "/ip6/::"] {
+        addresses.push(format!("{ip}/udp/{port}/quic-v1"));
+        addresses.push(format!("{ip}/tcp/{port}"));
+    }
+    addresses
 }
 
 fn listen_default() -> Vec<String> {
@@ -153,72 +152,80 @@ fn listen_default() -> Vec<String> {
 /// Drops the IPv6 wildcard addresses on a system without IPv6. If no others remain, they are kept,
 /// so that the start reports the error.
 fn on_this_system(listen: &[String], has_ipv6: bool) -> Vec<String> {
-    let there = listen
+    let supported: Vec<String> = listen
         .iter()
-        .filter(|address| has_ipv6 || !address.starts_with("/ip6/::/"));
-    let there: Vec<String> = there.cloned().collect();
-    if there.is_empty() {
+        .filter(|address| has_ipv6 || !address.starts_with("/ip6/::/"))
+        .cloned()
+        .collect();
+    if supported.is_empty() {
         listen.to_vec()
     } else {
-        there
+        supported
     }
 }
 
-fn read_name<'de, D: Deserializer<'de>>(from: D) -> Result<String, D::Error> {
+fn read_name<'de, D: Deserializer<'de>>(deserializer: D) -> Result<String, D::Error> {
     let refused = || {
         D::Error::custom(format!(
             "a name has from 1 to {PETNAME_MAX_BYTES} bytes, none of them a control character"
         ))
     };
-    own_name(&String::deserialize(from)?).ok_or_else(refused)
+    own_name(&String::deserialize(deserializer)?).ok_or_else(refused)
 }
 
 /// Normalises and validates addresses to announce. They go into signed entries, and peers refuse a
 /// log with too many or too long ones.
 pub fn announced(addresses: &[String]) -> Result<Vec<String>, NodeRefusal> {
-    let is_somebodys = |host: &Host| match host {
-        Host::Ip4(ip) => !(ip.is_unspecified() || ip.is_multicast() || ip.is_broadcast()),
-        Host::Ip6(ip) => !(ip.is_unspecified() || ip.is_multicast() || ip.is_unicast_link_local()),
-        Host::Dns(_) => true,
-    };
-    let mut all = Vec::new();
+    let mut unique = Vec::new();
     for address in addresses {
-        let normal = dial_address(address)
-            .filter(|read| is_somebodys(&read.host))
-            .map(|read| multiaddr(&read));
-        let normal = normal.filter(|normal| normal.len() <= ADDRESS_MAX_BYTES);
-        let normal = normal.ok_or_else(|| NodeRefusal::BadAnnounce {
-            address: address.clone(),
-        })?;
-        if !all.contains(&normal) {
-            all.push(normal);
+        let normalized = dial_address(address)
+            .filter(|parsed| is_dialable(&parsed.host))
+            .map(|parsed| multiaddr(&parsed))
+            .filter(|normalized| normalized.len() <= ADDRESS_MAX_BYTES)
+            .ok_or_else(|| NodeRefusal::BadAnnounce {
+                address: address.clone(),
+            })?;
+        if !unique.contains(&normalized) {
+            unique.push(normalized);
         }
     }
 
-    if all.len() > ADDRESSES_MAX {
+    if unique.len() > ADDRESSES_MAX {
         return Err(NodeRefusal::TooManyAnnounced {
             most: ADDRESSES_MAX as u64,
         });
     }
-    Ok(all)
+    Ok(unique)
 }
 
-fn read_announced<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<String>, D::Error> {
-    announced(&Vec::deserialize(from)?).map_err(|refusal| match refusal {
+/// Whether a host names one machine that others could dial.
+fn is_dialable(host: &Host) -> bool {
+    match host {
+        Host::Ip4(ip) => !(ip.is_unspecified() || ip.is_multicast() || ip.is_broadcast()),
+        Host::Ip6(ip) => !(ip.is_unspecified() || ip.is_multicast() || ip.is_unicast_link_local()),
+        Host::Dns(_) => true,
+    }
+}
+
+fn read_announced<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<String>, D::Error> {
+    announced(&Vec::deserialize(deserializer)?).map_err(|refusal| match refusal {
         NodeRefusal::BadAnnounce { address } => D::Error::custom(format!(
-            "others can't call {address:?}: write /dns/NAME/tcp/PORT or /ip4/ADDRESS/udp/PORT/quic-v1"
+            "others can't call {address:?}: write /dns/NAME/tcp/PORT or \
+             /ip4/ADDRESS/udp/PORT/quic-v1"
         )),
-        _ => D::Error::custom(format!("at most {ADDRESSES_MAX} addresses can be announced")),
+        _ => D::Error::custom(format!(
+            "at most {ADDRESSES_MAX} addresses can be announced"
+        )),
     })
 }
 
 /// Returns the first TCP port among these multiaddrs, or else the first port of any kind.
 #[must_use]
 pub fn port_of<'a>(addresses: impl IntoIterator<Item = &'a String>) -> Option<u16> {
-    let read = addresses
+    addresses
         .into_iter()
-        .filter_map(|address| dial_address(address));
-    read.min_by_key(|address| address.transport != Transport::Tcp)
+        .filter_map(|address| dial_address(address))
+        .min_by_key(|address| address.transport != Transport::Tcp)
         .map(|address| address.port)
 }
 
@@ -231,8 +238,6 @@ impl Settings {
             KindWord::Person => LISTEN_HERE.map(str::to_owned).to_vec(),
             KindWord::Vendor => listen_everywhere(port),
         };
-        let store = StoreSettings::default();
-        let gateway = GatewaySettings::default();
         Self {
             format: FORMAT,
             node,
@@ -241,17 +246,17 @@ impl Settings {
             listen,
             announce: Vec::new(),
             carry: None,
-            store,
-            gateway,
+            store: StoreSettings::default(),
+            gateway: GatewaySettings::default(),
         }
     }
 
     /// Whether the node listens on loopback only.
     #[must_use]
     pub fn is_for_here(&self) -> bool {
-        let here =
+        let is_loopback =
             |address: &String| address.starts_with("/ip4/127.") || address.starts_with("/ip6/::1/");
-        self.listen.iter().all(here)
+        self.listen.iter().all(is_loopback)
     }
 
     /// Sets `listen` to all interfaces at this port. The rest of the file stays as its owner wrote
@@ -262,6 +267,7 @@ impl Settings {
         struct Spans {
             listen: Option<toml::Spanned<Vec<String>>>,
         }
+
         let listen = listen_everywhere(port);
         edit(home, |text, spans: Spans| match spans.listen {
             Some(former) => text.replace_range(former.span(), &list(&listen)),
@@ -277,6 +283,7 @@ impl Settings {
         struct Spans {
             announce: Option<toml::Spanned<Vec<String>>>,
         }
+
         edit(home, |text, spans: Spans| match spans.announce {
             Some(former) => text.replace_range(former.span(), &list(announce)),
             None if announce.is_empty() => {}
@@ -288,10 +295,8 @@ impl Settings {
     #[must_use]
     pub fn listens(&self) -> Vec<String> {
         // Every system with IPv6 has this address.
-        on_this_system(
-            &self.listen,
-            UdpSocket::bind((Ipv6Addr::LOCALHOST, 0)).is_ok(),
-        )
+        let has_ipv6 = UdpSocket::bind((Ipv6Addr::LOCALHOST, 0)).is_ok();
+        on_this_system(&self.listen, has_ipv6)
     }
 
     /// Refuses a home whose store was written by another engine than these settings name.
@@ -315,31 +320,17 @@ impl Settings {
     }
 
     /// Reads the settings of a home.
+    ///
+    /// # Errors
+    /// If there is no home, or its settings are unreadable, invalid, or of another version.
     pub fn load(home: &Path) -> Result<Self, Failure> {
         let path = home.join(FILE);
-        let refusal = match read_small(&path) {
-            Ok(text) => {
-                return Self::read(&text, &path).map(|settings| settings.with_paths_from(home));
-            }
-            // "No home" would tell the owner to make a new one, although all the data is still
-            // here.
-            Err(error) if error.kind() == io::ErrorKind::NotFound && home.join(VAULT).exists() => {
-                NodeRefusal::SettingsGone { path: shown(&path) }
-            }
-            Err(error) => match error.kind() {
-                io::ErrorKind::NotFound => NodeRefusal::NoHome { home: shown(home) },
-                io::ErrorKind::InvalidData => NodeRefusal::BadSettings {
-                    path: shown(&path),
-                    why: error.to_string(),
-                },
-                _ => return Err(Failure::io(&path, &error)),
-            },
-        };
-        Err(refusal.into())
+        let text = read_small(&path).map_err(|error| load_failure(home, &path, &error))?;
+        Ok(Self::read(&text, &path)?.with_paths_from(home))
     }
 
     fn read(text: &str, path: &Path) -> Result<Self, Failure> {
-        let bad = |error: toml::de::Error| {
+        let to_refusal = |error: toml::de::Error| {
             let line = error
                 .span()
                 .map_or(1, |span| text[..span.start].matches('\n').count() + 1);
@@ -348,8 +339,8 @@ impl Settings {
                 why: format!("line {line}: {}", error.message()),
             }
         };
-        let AnyFormat { format } = toml::from_str(text).map_err(bad)?;
 
+        let AnyFormat { format } = toml::from_str(text).map_err(to_refusal)?;
         if format > FORMAT {
             return Err(NodeRefusal::HomeNewer {
                 version: format.into(),
@@ -357,7 +348,7 @@ impl Settings {
             .into());
         }
 
-        let settings: Self = toml::from_str(text).map_err(bad)?;
+        let settings: Self = toml::from_str(text).map_err(to_refusal)?;
         // The format says nothing about rows in PostgreSQL, which the engine checks when it opens
         // them.
         if settings.format < FORMAT && settings.store.postgres.is_none() {
@@ -368,6 +359,33 @@ impl Settings {
 
     /// The file as `init` writes it.
     fn to_text(&self) -> String {
+        let node = quoted(&self.node);
+        let name = quoted(&self.name);
+        let kind = quoted(self.kind.into_kind().as_str());
+        let listen = list(&self.listen);
+        let announce = match self.announce.as_slice() {
+            [] => "# announce = [\"/dns/shop.example/tcp/4001\"]".to_owned(),
+            addresses => format!("announce = {}", list(addresses)),
+        };
+        let carry = match self.carry {
+            Some(carry) => format!("carry = {carry}"),
+            None => "# carry = true".to_owned(),
+        };
+        let store = match &self.store.postgres {
+            Some(postgres) => postgres.to_text(),
+            None => format!(
+                "[store]\n\
+                 # \"sled\" or \"redb\". It can't be changed once there is a store.\n\
+                 engine = {}\n",
+                quoted(self.store.engine.as_str())
+            ),
+        };
+        let gateway = if self.kind == KindWord::Vendor {
+            GATEWAY_EXAMPLE
+        } else {
+            ""
+        };
+
         format!(
             "# Settings of an Allod node. The node reads them when it starts.\n\
              format = {FORMAT}\n\
@@ -376,40 +394,17 @@ impl Settings {
              name = {name}\n\
              # \"person\" or \"vendor\".\n\
              kind = {kind}\n\
-             # Where to listen: only this machine reaches 127.0.0.1. The system chooses a port 0 once, and the node \
-             keeps it.\n\
+             # Where to listen: only this machine reaches 127.0.0.1. The system chooses a port 0 \
+             once, and the node keeps it.\n\
              listen = {listen}\n\
-             # Where others are told to call, if that is a name or the outer address of a forwarded port.\n\
+             # Where others are told to call, if that is a name or the outer address of a \
+             forwarded port.\n\
              {announce}\n\
              # Whether hints of others are carried; a vendor's node does unless told not to.\n\
              {carry}\n\
              \n\
              {store}\
              {gateway}",
-            gateway = if self.kind == KindWord::Vendor {
-                GATEWAY_EXAMPLE
-            } else {
-                ""
-            },
-            node = quoted(&self.node),
-            name = quoted(&self.name),
-            kind = quoted(self.kind.into_kind().as_str()),
-            carry = self.carry.map_or_else(
-                || "# carry = true".to_owned(),
-                |carry| format!("carry = {carry}")
-            ),
-            listen = list(&self.listen),
-            announce = match self.announce.as_slice() {
-                [] => "# announce = [\"/dns/shop.example/tcp/4001\"]".to_owned(),
-                addresses => format!("announce = {}", list(addresses)),
-            },
-            store = match &self.store.postgres {
-                Some(postgres) => postgres.to_text(),
-                None => format!(
-                    "[store]\n# \"sled\" or \"redb\". It can't be changed once there is a store.\nengine = {}\n",
-                    quoted(self.store.engine.as_str())
-                ),
-            },
         )
     }
 
@@ -426,6 +421,23 @@ impl Settings {
     }
 }
 
+/// The failure for a settings file that could not be read.
+fn load_failure(home: &Path, path: &Path, error: &io::Error) -> Failure {
+    let refusal = match error.kind() {
+        // "No home" would tell the owner to make a new one, although all the data is still here.
+        io::ErrorKind::NotFound if home.join(VAULT).exists() => {
+            NodeRefusal::SettingsGone { path: shown(path) }
+        }
+        io::ErrorKind::NotFound => NodeRefusal::NoHome { home: shown(home) },
+        io::ErrorKind::InvalidData => NodeRefusal::BadSettings {
+            path: shown(path),
+            why: error.to_string(),
+        },
+        _ => return Failure::io(path, error),
+    };
+    refusal.into()
+}
+
 fn quoted(text: &str) -> String {
     toml::Value::from(text).to_string()
 }
@@ -434,6 +446,7 @@ fn list(texts: &[String]) -> String {
     format!("[{}]", texts.iter().map(|text| quoted(text)).join(", "))
 }
 
+/// Reads a file of at most [`CONFIG_MAX_BYTES`].
 fn read_small(path: &Path) -> io::Result<String> {
     let mut file = open_file(path)?;
     let bytes = file.metadata()?.len();
@@ -449,8 +462,8 @@ fn read_small(path: &Path) -> io::Result<String> {
     Ok(text)
 }
 
-/// Changes the text of the settings in place, so that comments stay. `Spans` says where its values
-/// stand.
+/// Changes the text of the settings in place, so that comments stay. `Spans` is parsed from the
+/// file, and tells `change` where the values are.
 fn edit<Spans: DeserializeOwned>(
     home: &Path,
     change: impl FnOnce(&mut String, Spans),

@@ -31,7 +31,7 @@ use crate::{
 /// The most that is read of either file. It is more than the longest URL.
 const FILE_MAX_BYTES: usize = 16_384;
 
-/// The settings that all homes of a shard share. The database keeps them as JSON.
+/// The settings that all homes of a shard share. The database stores them as JSON.
 #[derive(Serialize, Deserialize)]
 struct ShardSettings {
     node: String,
@@ -88,28 +88,32 @@ pub fn lasting(
     secret_file: &Path,
 ) -> Result<PostgresSettings, Failure> {
     read(url_file, secret_file)?;
-    let lasting = |path: &Path| {
-        // Links are not resolved, since a system may renew a secret by changing one.
-        let whole = std::path::absolute(path).with_path(path)?;
-        let is_passing = allod_platform::file::is_of_this_process(&whole)
-            || whole.starts_with(home.join(super::init::STORE));
-        if whole.is_file() && whole.to_str().is_some() && !is_passing {
-            return Ok(whole);
-        }
-        Err(Failure::from(NodeRefusal::DatabaseFilePassing {
-            path: shown(path),
-        }))
-    };
 
     Ok(PostgresSettings {
-        url_file: lasting(url_file)?,
-        secret_file: lasting(secret_file)?,
+        url_file: permanent_path(home, url_file)?,
+        secret_file: permanent_path(home, secret_file)?,
         shard: 0,
     })
 }
 
+/// The absolute path of a file, if a later start would find it there.
+fn permanent_path(home: &Path, path: &Path) -> Result<PathBuf, Failure> {
+    // Links are not resolved, since a system may renew a secret by changing one.
+    let absolute = std::path::absolute(path).with_path(path)?;
+    let is_temporary = allod_platform::file::is_of_this_process(&absolute)
+        || absolute.starts_with(home.join(super::init::STORE));
+    if !absolute.is_file() || absolute.to_str().is_none() || is_temporary {
+        return Err(NodeRefusal::DatabaseFilePassing { path: shown(path) }.into());
+    }
+    Ok(absolute)
+}
+
 /// Connects to the database of these settings, and checks its version and the secret. It blocks,
-/// tries once, and changes nothing. A database that is away gives the code `Unreachable`.
+/// tries once, and changes nothing.
+///
+/// # Errors
+/// If a file is unusable, or the version or the secret is wrong. A database that cannot be reached
+/// gives the code `Unreachable`.
 pub fn open(settings: &PostgresSettings) -> Result<Arc<Database>, Failure> {
     let (target, secret) = read(&settings.url_file, &settings.secret_file)?;
     Ok(Database::open(target, secret)?)
@@ -119,22 +123,19 @@ pub fn open(settings: &PostgresSettings) -> Result<Arc<Database>, Failure> {
 pub fn read(url_file: &Path, secret_file: &Path) -> Result<(Target, Secret), Failure> {
     let url = DatabaseUrl(String::from_utf8_lossy(&read_file(url_file)?).into_owned());
     let target = Target::parse(&url)?;
+
     let content = read_file(secret_file)?;
-    let least = SECRET_MIN_BYTES as u64;
-    let most = FILE_MAX_BYTES as u64;
     let refused = |fault: &str| NodeRefusal::DatabaseBadSecret {
         fault: fault.to_owned(),
-        least,
-        most,
+        least: SECRET_MIN_BYTES as u64,
+        most: FILE_MAX_BYTES as u64,
     };
     if content.len() > FILE_MAX_BYTES {
         return Err(refused("long").into());
     }
 
-    Ok((
-        target,
-        Secret::of(&content).ok_or_else(|| refused("short"))?,
-    ))
+    let secret = Secret::of(&content).ok_or_else(|| refused("short"))?;
+    Ok((target, secret))
 }
 
 /// Those of the two files that other users of this machine can read.
@@ -152,10 +153,9 @@ pub fn open_to_others(url_file: &Path, secret_file: &Path) -> Vec<PathBuf> {
 fn read_file(path: &Path) -> Result<Zeroizing<Vec<u8>>, NodeRefusal> {
     read_secret(path, FILE_MAX_BYTES + 1).map_err(|error| {
         let path = shown(path);
-        if ["postgres:/", "postgresql:/", "password="]
-            .iter()
-            .any(|sign| path.contains(sign))
-        {
+        // A URL that was given in place of a path may hold a password, so it is not shown.
+        let url_signs = ["postgres:/", "postgresql:/", "password="];
+        if url_signs.iter().any(|sign| path.contains(sign)) {
             NodeRefusal::DatabaseUrlTyped {}
         } else {
             NodeRefusal::DatabaseFile {

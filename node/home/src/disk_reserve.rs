@@ -63,18 +63,19 @@ impl Reserve {
             return Released(None);
         }
 
-        let needed = RELEASED_MIN_BYTES + RELEASED_FACTOR * size_bytes;
-        let lacking =
-            Space::under(&self.home).map_or(0, |space| needed.saturating_sub(space.free_bytes));
-        if lacking == 0 {
+        let needed_bytes = RELEASED_MIN_BYTES + RELEASED_FACTOR * size_bytes;
+        let missing_bytes = Space::under(&self.home)
+            .map_or(0, |space| needed_bytes.saturating_sub(space.free_bytes));
+        if missing_bytes == 0 {
             return Released(None);
         }
 
-        let left = self.held_bytes().saturating_sub(lacking) / BLOCK_BYTES * BLOCK_BYTES;
+        let remaining_bytes =
+            self.held_bytes().saturating_sub(missing_bytes) / BLOCK_BYTES * BLOCK_BYTES;
         // Some file systems hand out freed blocks only after a sync.
         let _ = self
             .open()
-            .and_then(|file| file.set_len(left).and_then(|()| file.sync_all()));
+            .and_then(|file| file.set_len(remaining_bytes).and_then(|()| file.sync_all()));
         Released(Some(self.clone()))
     }
 
@@ -91,38 +92,42 @@ impl Reserve {
     /// The file's size, or 0 if it is missing or sparse, as a copy of it may be.
     #[must_use]
     pub fn held_bytes(&self) -> u64 {
-        let about = fs::symlink_metadata(self.home.join(FILE)).ok();
-        about
-            .filter(|about| about.is_file() && disk::is_allocated(about))
-            .map_or(0, |about| about.len())
+        let metadata = fs::symlink_metadata(self.home.join(FILE)).ok();
+        metadata
+            .filter(|metadata| metadata.is_file() && disk::is_allocated(metadata))
+            .map_or(0, |metadata| metadata.len())
     }
 
     /// Allocates as much as possible. It ignores the reported free space, which leaves out what
     /// root may still use.
     fn take_what_is_free(&self) {
-        let mut held = self.held_bytes();
-        let wanted = Space::under(&self.home).map_or(0, Space::reserve_bytes);
-        if held >= wanted {
+        let mut reserved = self.held_bytes();
+        let target = Space::under(&self.home).map_or(0, Space::reserve_bytes);
+        if reserved >= target {
             return;
         }
         let Ok(file) = self.open() else { return };
 
-        let mut piece = wanted - held;
-        while piece >= BLOCK_BYTES {
-            match disk::allocate(&file, held, piece).map_err(|error| error.kind()) {
-                Ok(()) => held += piece,
+        let mut chunk = target - reserved;
+        while chunk >= BLOCK_BYTES {
+            match disk::allocate(&file, reserved, chunk).map_err(|error| error.kind()) {
+                Ok(()) => reserved += chunk,
                 Err(ErrorKind::StorageFull | ErrorKind::QuotaExceeded) => {
-                    piece = piece / 2 / BLOCK_BYTES * BLOCK_BYTES
+                    chunk = chunk / 2 / BLOCK_BYTES * BLOCK_BYTES
                 }
                 Err(_) => return,
             }
-            piece = piece.min(wanted - held);
+            chunk = chunk.min(target - reserved);
         }
     }
 
     fn open(&self) -> io::Result<File> {
         // Never touch another home that has replaced ours, or the target of a symbolic link.
-        if self.place.as_ref().is_some_and(|place| !place.is_kept()) {
+        if self
+            .place
+            .as_ref()
+            .is_some_and(|directory| !directory.is_kept())
+        {
             return Err(ErrorKind::NotFound.into());
         }
         file::open_unfollowed(&self.home.join(FILE))

@@ -30,26 +30,25 @@ const BORN: Duration = Duration::from_secs(1_793_491_200);
 /// Runs the checks that need no running node. It blocks.
 #[must_use]
 pub fn examine_offline(dir: &Path) -> Vec<Check> {
-    let (kept, stopped) = match Settings::load(dir) {
+    let mut checks = vec![home(dir)];
+    let not_running = match Settings::load(dir) {
         Ok(settings) if settings.store.postgres.is_some() => {
-            (shard::examine(dir, &settings), "doctor-shard-stopped")
+            checks.extend(shard::examine(dir, &settings));
+            "doctor-shard-stopped"
         }
         _ => {
-            let disk = disk(Space::under(dir), Reserve::of(dir).held_bytes());
-            (
-                vec![vault(&vault_file::VaultFile::of(dir)), disk],
-                "doctor-not-running",
-            )
+            checks.push(vault(&vault_file::VaultFile::of(dir)));
+            checks.push(disk(Space::under(dir), Reserve::of(dir).held_bytes()));
+            "doctor-not-running"
         }
     };
-    [
-        vec![home(dir)],
-        kept,
-        vec![clock(dir), Check::bad("node", stopped)],
-    ]
-    .concat()
+
+    checks.push(clock(dir));
+    checks.push(Check::bad("node", not_running));
+    checks
 }
 
+/// Checks that the home and its files are private, and that it can be written.
 pub fn home(home: &Path) -> Check {
     const NAME: &str = "home";
     match confirm_private(home) {
@@ -72,8 +71,8 @@ pub fn home(home: &Path) -> Check {
 /// Reports a home in which no file can be created, as on a disk that is read-only or has no inode
 /// left.
 fn closed(home: &Path) -> Option<Check> {
-    let refused = tempfile::tempfile_in(home).err()?;
-    Some(Check::bad("home", "doctor-home-closed").text("detail", refused.to_string()))
+    let error = tempfile::tempfile_in(home).err()?;
+    Some(Check::bad("home", "doctor-home-closed").text("detail", error.to_string()))
 }
 
 fn open_to_others(name: &'static str, path: &Path, access: String) -> Check {
@@ -82,6 +81,7 @@ fn open_to_others(name: &'static str, path: &Path, access: String) -> Check {
         .text("mode", access)
 }
 
+/// Checks that the vault file can be read.
 pub fn vault(file: &vault_file::VaultFile) -> Check {
     const NAME: &str = "vault";
     match file.read() {
@@ -99,6 +99,7 @@ pub fn vault(file: &vault_file::VaultFile) -> Check {
     }
 }
 
+/// Checks the free space, and the reserve file of this size.
 pub fn disk(space: Option<Space>, reserve_bytes: u64) -> Check {
     const NAME: &str = "disk";
     const MIB: u64 = 1 << 20;
@@ -106,21 +107,22 @@ pub fn disk(space: Option<Space>, reserve_bytes: u64) -> Check {
         return Check::ok(NAME, "doctor-disk-unknown");
     };
 
-    let free = space.free_bytes / MIB;
+    let free_mib = space.free_bytes / MIB;
     let has_reserve = reserve_bytes >= RELEASED_MIN_BYTES.min(space.reserve_bytes() / 2);
     match (space.is_full(), has_reserve) {
         (true, true) => {
             Check::bad(NAME, "doctor-disk-full").number("reserve", reserve_bytes / 1024)
         }
         (true, false) => Check::bad(NAME, "doctor-disk-used-up"),
-        (false, false) => Check::bad(NAME, "doctor-disk-no-reserve").number("free", free),
+        (false, false) => Check::bad(NAME, "doctor-disk-no-reserve").number("free", free_mib),
         _ if space.is_short() => Check::bad(NAME, "doctor-disk-short")
-            .number("free", free)
+            .number("free", free_mib)
             .number("kept", space.kept_bytes() / MIB),
-        _ => Check::ok(NAME, "doctor-disk-ok").number("free", free),
+        _ => Check::ok(NAME, "doctor-disk-ok").number("free", free_mib),
     }
 }
 
+/// Checks that the wall clock is plausible.
 pub fn clock(home: &Path) -> Check {
     const NAME: &str = "clock";
     let newest = [vault_file::FILE, config::FILE]
@@ -137,17 +139,29 @@ fn clock_problem(now: SystemTime, newest: SystemTime) -> Option<Check> {
     if now < SystemTime::UNIX_EPOCH + BORN {
         return Some(Check::bad(NAME, "doctor-clock-early"));
     }
-    let back = newest.duration_since(now).unwrap_or_default();
-    (back > CLOCK_BACK_MAX)
-        .then(|| Check::bad(NAME, "doctor-clock-back").number("seconds", back.as_secs()))
+
+    let behind = newest.duration_since(now).unwrap_or_default();
+    if behind > CLOCK_BACK_MAX {
+        return Some(Check::bad(NAME, "doctor-clock-back").number("seconds", behind.as_secs()));
+    }
+    None
 }
 
 /// Tries the defences that depend on the system, and names each that is absent. It starts a reader,
 /// and blocks.
 #[must_use]
 pub fn examine_defences() -> Vec<Check> {
+    let checks: Vec<Check> = defences::gaps().into_iter().map(report_gap).collect();
+    if checks.is_empty() {
+        vec![Check::ok("defences", "doctor-defences-ok")]
+    } else {
+        checks
+    }
+}
+
+fn report_gap(gap: Gap) -> Check {
     const NAME: &str = "defences";
-    let check = |gap| match gap {
+    match gap {
         Gap::CallerUnknown => Check::bad(NAME, "node-caller-unknown"),
         Gap::NoReader => Check::bad(NAME, "node-reader-not-started"),
         // The person can do nothing about these, so they are reported but pass.
@@ -157,12 +171,6 @@ pub fn examine_defences() -> Vec<Check> {
         Gap::ReaderStarts => Check::ok(NAME, "doctor-gap-starts"),
         Gap::ReaderGrows => Check::ok(NAME, "doctor-gap-grows"),
         Gap::MemoryOpen => Check::ok(NAME, "doctor-gap-memory"),
-    };
-    let checks = Vec::from_iter(defences::gaps().into_iter().map(check));
-    if checks.is_empty() {
-        vec![Check::ok(NAME, "doctor-defences-ok")]
-    } else {
-        checks
     }
 }
 

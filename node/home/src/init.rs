@@ -29,7 +29,7 @@ use zeroize::Zeroizing;
 
 use super::{passphrase, vault_file};
 pub use crate::config::STORE;
-use crate::{config, config::Settings};
+use crate::config::{self, Settings};
 
 /// The marker file of an unfinished home.
 const MARK: &str = "unfinished";
@@ -99,24 +99,28 @@ impl Unfinished {
         // This is checked now, before the user writes down the phrase of a home that could never
         // run.
         confirm_socket_path(&dir.join(SOCKET))?;
-        let found = dir.exists();
+
+        let existed_before = dir.exists();
         create_directory(dir).with_path(dir)?;
         home::confirm_own(dir)?;
         if entries(dir).with_path(dir)?.is_empty() {
             // Somebody may have created the empty directory beforehand, with other permissions.
             make_directory_private(dir).with_path(dir)?;
         }
-        Self::take(dir, found)
+        Self::take(dir, existed_before)
     }
 
     /// Locks and marks a directory that was free a moment ago.
-    fn take(dir: &Path, found: bool) -> Result<Self, Failure> {
+    fn take(dir: &Path, existed_before: bool) -> Result<Self, Failure> {
         let home = Home::open(dir)?;
         // Another process may have finished a home here in the meantime.
         confirm_free(dir)?;
         clear(dir).with_path(dir)?;
         replace_file(&dir.join(MARK), b"").with_path(dir)?;
-        Ok(Self { home, found })
+        Ok(Self {
+            home,
+            found: existed_before,
+        })
     }
 
     /// Writes the settings and makes the directories.
@@ -142,6 +146,7 @@ impl Unfinished {
     }
 }
 
+/// Writes the settings and a new vault.
 fn make(
     dir: &Path,
     name: String,
@@ -151,6 +156,7 @@ fn make(
 ) -> io::Result<Initialised> {
     let settings = Settings::new(node_id(rng), name, kind.into(), ports::free(rng));
     Unfinished::furnish(dir, &settings)?;
+
     let normalized = passphrase.map(normalized);
     let protection = normalized.as_ref().map_or(Protection::None, |text| {
         Protection::Passphrase(text.as_bytes())
@@ -176,9 +182,15 @@ pub fn confirm_free(dir: &Path) -> Result<(), Failure> {
     }
 
     // A process that was killed before it wrote the marker may have left these two.
-    let left = [dir.join(LOCK), home::unfinished(&dir.join(MARK))];
+    let leftovers = [dir.join(LOCK), home::unfinished(&dir.join(MARK))];
     match entries(dir) {
-        Ok(entries) if entries.iter().all(|name| left.contains(&dir.join(name))) => Ok(()),
+        Ok(entries)
+            if entries
+                .iter()
+                .all(|name| leftovers.contains(&dir.join(name))) =>
+        {
+            Ok(())
+        }
         Ok(_) => Err(NodeRefusal::HomeNotEmpty { home: shown(dir) }.into()),
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
         Err(error) => Err(Failure::io(dir, &error)),
@@ -199,22 +211,22 @@ fn entries(dir: &Path) -> io::Result<Vec<String>> {
 
 /// Deletes the files of an unfinished home.
 fn clear(dir: &Path) -> io::Result<()> {
-    made_in(dir)
-        .iter()
-        .try_for_each(|path| home::remove(path))?;
+    for path in made_in(dir) {
+        home::remove(&path)?;
+    }
     sync_directory(dir)
 }
 
 /// The paths of a new home, in the order of deletion. The marker is last, since the rest would look
 /// like a finished home without it.
 fn made_in(dir: &Path) -> Vec<PathBuf> {
-    let files = FILES.iter().chain([&MARK]).map(|file| dir.join(file));
-    let files = files.flat_map(|file| [home::unfinished(&file), file]);
-    DIRECTORIES
-        .iter()
-        .map(|directory| dir.join(directory))
-        .chain(files)
-        .collect()
+    let mut paths: Vec<PathBuf> = DIRECTORIES.iter().map(|name| dir.join(name)).collect();
+    for name in FILES.iter().chain([&MARK]) {
+        let file = dir.join(name);
+        paths.push(home::unfinished(&file));
+        paths.push(file);
+    }
+    paths
 }
 
 /// Checks that the path is short enough for a socket.

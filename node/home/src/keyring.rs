@@ -1,4 +1,4 @@
-//! Keeps a home's passphrase in the desktop's keyring, under the id of its node.
+//! Stores a home's passphrase in the desktop's keyring, under the id of its node.
 
 use std::path::Path;
 

@@ -37,8 +37,8 @@ pub fn start() {
     }
 }
 
-fn level(word: Option<&str>) -> LevelFilter {
-    match word.map(str::to_ascii_lowercase).as_deref() {
+fn level(name: Option<&str>) -> LevelFilter {
+    match name.map(str::to_ascii_lowercase).as_deref() {
         Some("off") => LevelFilter::OFF,
         Some("error") => LevelFilter::ERROR,
         Some("warn") => LevelFilter::WARN,

@@ -79,10 +79,12 @@ pub fn set_by_phrase(
     if let Some(passphrase) = passphrase {
         checked(passphrase.clone())?;
     }
+
     let vault_file = VaultFile::of(home);
     // A missing vault is reported first. Changing the vault then needs the home's lock.
     vault_file.read()?;
-    let _taken = allod_platform::home::Home::open(home)?;
+    let _lock = allod_platform::home::Home::open(home)?;
+
     let mut vault = vault_file.open(&Key::Phrase(phrase))?;
     protect(&mut vault, passphrase, rng);
     vault_file.replace(&vault, rng)
@@ -98,6 +100,7 @@ pub fn read_file(path: &Path) -> Result<Zeroizing<String>, Failure> {
     let bytes = read_secret(path, FILE_MAX_BYTES).map_err(|error| refused(error.to_string()))?;
     let text = allod_platform::file::secret_text(&bytes)
         .ok_or_else(|| refused("it is not UTF-8".to_owned()))?;
+
     let line = text.strip_suffix('\n').unwrap_or(&text);
     let line = line.strip_suffix('\r').unwrap_or(line);
     if has_valid_length(line) {

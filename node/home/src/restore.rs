@@ -21,16 +21,14 @@ use allod_platform::{
     rng,
 };
 use allod_protocol::operations::review::Waiting;
-use allod_store::EngineName;
-use rand_core::CryptoRng;
+use allod_store::{EngineName, IfMissing};
 use zeroize::Zeroizing;
 
 use super::{
-    clock,
-    clock::Clock,
+    clock::{self, Clock},
     init::{STORE, Unfinished},
-    passphrase, vault_file,
-    vault_file::protect,
+    passphrase,
+    vault_file::{self, protect},
 };
 use crate::config::{GatewaySettings, Settings};
 
@@ -63,17 +61,12 @@ pub fn restore(
     let passphrase = passphrase.map(passphrase::checked).transpose()?;
     let mut opened = Opened::new(backup, path, &phrase)?;
     let unfinished = Unfinished::begin(&dir)?;
-    let rng = &mut rng();
 
-    let made = fill(&dir, engine, &mut opened, rng).and_then(|waiting| {
-        let vault = &mut opened.vault;
-        protect(vault, passphrase.as_ref(), rng);
-        vault.set_store_created();
-        replace_file(&dir.join(vault_file::FILE), &vault.to_bytes(rng)).with_path(&dir)?;
-        Ok(waiting)
-    });
-    match made {
-        Ok(waiting) => unfinished.finish().map(|()| (opened.about, waiting)),
+    match fill(&dir, engine, &mut opened, passphrase.as_ref()) {
+        Ok(waiting) => {
+            unfinished.finish()?;
+            Ok((opened.about, waiting))
+        }
         Err(failure) => {
             unfinished.give_up();
             Err(failure)
@@ -81,30 +74,39 @@ pub fn restore(
     }
 }
 
-/// Creates the whole home except its vault. Returns what a company has to review.
+/// Writes the settings, the store and the vault. Returns what a company has to review.
 fn fill(
     dir: &Path,
     engine: EngineName,
-    opened: &mut Opened<impl Read>,
-    rng: &mut dyn CryptoRng,
+    backup: &mut Opened<impl Read>,
+    passphrase: Option<&Zeroizing<String>>,
 ) -> Result<Waiting, Failure> {
-    Unfinished::furnish(dir, &settings_of(&opened.about, engine)).with_path(dir)?;
-    GatewaySettings::restore(dir, &opened.about.gateway)?;
-    let mut store = allod_store::open(engine, &dir.join(STORE), false)?;
-    opened.fill(&mut *store, || Clock::start().now(), rng)
+    let rng = &mut rng();
+    Unfinished::furnish(dir, &settings_of(&backup.about, engine)).with_path(dir)?;
+    GatewaySettings::restore(dir, &backup.about.gateway)?;
+
+    let mut store = allod_store::open(engine, &dir.join(STORE), IfMissing::Create)?;
+    let waiting = backup.fill(&mut *store, || Clock::start().now(), rng)?;
+    drop(store);
+
+    let vault = &mut backup.vault;
+    protect(vault, passphrase, rng);
+    vault.set_store_created();
+    replace_file(&dir.join(vault_file::FILE), &vault.to_bytes(rng)).with_path(dir)?;
+    Ok(waiting)
 }
 
 /// The settings from the backup, with this machine's store engine.
-fn settings_of(about: &About, engine: EngineName) -> Settings {
+fn settings_of(metadata: &About, engine: EngineName) -> Settings {
     let mut settings = Settings::new(
-        about.node.clone(),
-        about.name.clone(),
-        about.kind,
+        metadata.node.clone(),
+        metadata.name.clone(),
+        metadata.kind,
         ports::free(&mut rng()),
     );
-    settings.carry = about.carry;
-    settings.listen.clone_from(&about.listen);
-    settings.announce.clone_from(&about.announce);
+    settings.carry = metadata.carry;
+    settings.listen.clone_from(&metadata.listen);
+    settings.announce.clone_from(&metadata.announce);
     settings.store.engine = engine;
     settings
 }

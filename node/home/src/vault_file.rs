@@ -79,10 +79,10 @@ impl VaultFile {
         }
     }
 
-    /// Keeps the bytes that a takeover has found.
+    /// Caches the bytes that the shard's row holds, as a takeover has found them.
     pub fn take_over(&self, bytes: Zeroizing<Vec<u8>>) {
-        if let Some(place) = &self.in_database {
-            *locked(&place.bytes) = Some(bytes);
+        if let Some(database) = &self.in_database {
+            *locked(&database.bytes) = Some(bytes);
         }
     }
 
@@ -101,9 +101,11 @@ impl VaultFile {
     /// Reads the file without unlocking it.
     pub fn read(&self) -> Result<LockedVault, Failure> {
         let bytes = match &self.in_database {
-            Some(place) => locked(&place.bytes).clone().ok_or(NodeRefusal::Standby {
-                shard: place.shard.number().into(),
-            })?,
+            Some(database) => locked(&database.bytes)
+                .clone()
+                .ok_or(NodeRefusal::Standby {
+                    shard: database.shard.number().into(),
+                })?,
             None => self.read_file()?,
         };
         vault::read(&bytes)
@@ -111,28 +113,30 @@ impl VaultFile {
 
     fn read_file(&self) -> Result<Zeroizing<Vec<u8>>, Failure> {
         let mut bytes = Zeroizing::new(Vec::new());
-        let read = open_file(&self.path)
-            .and_then(|file| file.take(VAULT_MAX_BYTES + 1).read_to_end(&mut bytes));
-        match read {
-            Ok(_) => {}
-            Err(error) if error.kind() == io::ErrorKind::NotFound => {
-                if Settings::load(self.home())
-                    .is_ok_and(|settings| settings.store.postgres.is_some())
-                {
-                    return Err(NodeRefusal::VaultInDatabase {}.into());
-                }
-                return Err(NodeRefusal::NoVault {
-                    home: shown(self.home()),
-                }
-                .into());
-            }
-            Err(error) => return Err(Failure::io(&self.path, &error)),
-        }
+        open_file(&self.path)
+            .and_then(|file| file.take(VAULT_MAX_BYTES + 1).read_to_end(&mut bytes))
+            .map_err(|error| self.read_failure(&error))?;
 
         if bytes.len() as u64 > VAULT_MAX_BYTES {
             return Err(NodeRefusal::VaultDamaged {}.into());
         }
         Ok(bytes)
+    }
+
+    fn read_failure(&self, error: &io::Error) -> Failure {
+        if error.kind() != io::ErrorKind::NotFound {
+            return Failure::io(&self.path, error);
+        }
+
+        let settings = Settings::load(self.home());
+        if settings.is_ok_and(|settings| settings.store.postgres.is_some()) {
+            NodeRefusal::VaultInDatabase {}.into()
+        } else {
+            NodeRefusal::NoVault {
+                home: shown(self.home()),
+            }
+            .into()
+        }
     }
 
     /// Unlocks the vault. A passphrase blocks the thread for a quarter of a second.
@@ -142,43 +146,47 @@ impl VaultFile {
 
     /// Replaces the file atomically and durably.
     pub fn replace(&self, vault: &Vault, rng: &mut dyn CryptoRng) -> Result<(), Failure> {
-        if let Some(place) = &self.in_database {
+        if let Some(database) = &self.in_database {
             let bytes = vault.to_bytes(rng);
-            return Ok(place
-                .shard
-                .replace_vault(&bytes)
-                .map(|()| self.take_over(bytes))?);
+            database.shard.replace_vault(&bytes)?;
+            self.take_over(bytes);
+            return Ok(());
         }
-        let mut newest = locked(&self.newest);
-        *newest = self.write(&vault.to_bytes(rng), newest.take())?;
+
+        let mut current = locked(&self.newest);
+        *current = self.write(&vault.to_bytes(rng), current.take())?;
         Ok(())
     }
 
     /// Rewrites the file if it was removed, and returns whether it did. After a failure it can be
     /// called again.
     pub fn recreate_if_removed(&self) -> Result<bool, Failure> {
-        let mut newest = locked(&self.newest);
-        if self.in_database.is_some() || newest.as_ref().is_some_and(Pinned::is_kept) {
+        let mut current = locked(&self.newest);
+        if self.in_database.is_some() || current.as_ref().is_some_and(Pinned::is_kept) {
             return Ok(false);
         }
 
-        match (Pinned::with_content(&self.path), &*newest) {
+        match (Pinned::with_content(&self.path), &*current) {
             (Err(error), Some(removed)) if error.kind() == io::ErrorKind::NotFound => {
                 let bytes = removed.content().with_path(&self.path)?;
-                *newest = self.write(&bytes, None)?;
+                *current = self.write(&bytes, None)?;
                 Ok(true)
             }
             (found, _) => {
-                *newest = Some(found.with_path(&self.path)?);
+                *current = Some(found.with_path(&self.path)?);
                 Ok(false)
             }
         }
     }
 
-    /// Writes the file and returns it pinned. If file descriptors run out, it closes `spared` and
+    /// Writes the file and returns it pinned. If file descriptors run out, it closes `spare` and
     /// retries.
-    fn write(&self, bytes: &[u8], mut spared: Option<Pinned>) -> Result<Option<Pinned>, Failure> {
-        if self.place.as_ref().is_some_and(|place| !place.is_kept()) {
+    fn write(&self, bytes: &[u8], mut spare: Option<Pinned>) -> Result<Option<Pinned>, Failure> {
+        if self
+            .place
+            .as_ref()
+            .is_some_and(|directory| !directory.is_kept())
+        {
             return Err(NodeRefusal::HomeMoved {
                 home: shown(self.home()),
             }
@@ -191,7 +199,7 @@ impl VaultFile {
                 return Err(Failure::io(&self.path, &error));
             }
             // Connections of strangers can use up all descriptors for a while.
-            if spared.take().is_none() {
+            if spare.take().is_none() {
                 thread::sleep(Duration::from_millis(25));
             }
         }

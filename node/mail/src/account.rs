@@ -1,4 +1,4 @@
-//! A mailbox's servers and login.
+//! A mail account's servers and login.
 
 use std::{fmt, net::Ipv6Addr};
 
@@ -9,6 +9,7 @@ use zeroize::ZeroizeOnDrop;
 const ADDRESS_MAX_BYTES: usize = 254;
 const PASSWORD_MAX_BYTES: usize = 1_024;
 
+/// Where and as whom to log in.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub struct Account {
     pub address: String,
@@ -16,7 +17,7 @@ pub struct Account {
     pub user: String,
     pub password: Password,
     pub imap: Server,
-    /// Without it, the mailbox is only read.
+    /// Without it, the account is only read.
     pub smtp: Option<Server>,
     /// Certificates in PEM, which are trusted in place of the system's.
     pub ca: Option<String>,
@@ -28,8 +29,8 @@ impl fmt::Debug for Account {
     }
 }
 
-/// It is wiped on drop. Outside this crate it can only be serialised, for the sealed row that keeps
-/// it.
+/// It is wiped on drop. Outside this crate it can only be serialised, for the sealed row that
+/// stores it.
 #[derive(Clone, PartialEq, Serialize, Deserialize, ZeroizeOnDrop)]
 pub struct Password(pub(crate) String);
 
@@ -43,6 +44,7 @@ impl Password {
     }
 }
 
+/// The protocol that a server speaks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Service {
     Imap,
@@ -56,6 +58,7 @@ pub enum Security {
     StartTls,
 }
 
+/// Where a server is, and how its connection is encrypted.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Server {
     pub host: String,
@@ -64,13 +67,21 @@ pub struct Server {
 }
 
 impl Service {
-    /// The scheme of a URL, and the usual port.
-    const fn scheme(self, security: Security) -> (&'static str, u16) {
+    const fn scheme(self, security: Security) -> &'static str {
         match (self, security) {
-            (Self::Imap, Security::Tls) => ("imaps", 993),
-            (Self::Imap, Security::StartTls) => ("imap", 143),
-            (Self::Smtp, Security::Tls) => ("smtps", 465),
-            (Self::Smtp, Security::StartTls) => ("smtp", 587),
+            (Self::Imap, Security::Tls) => "imaps",
+            (Self::Imap, Security::StartTls) => "imap",
+            (Self::Smtp, Security::Tls) => "smtps",
+            (Self::Smtp, Security::StartTls) => "smtp",
+        }
+    }
+
+    const fn default_port(self, security: Security) -> u16 {
+        match (self, security) {
+            (Self::Imap, Security::Tls) => 993,
+            (Self::Imap, Security::StartTls) => 143,
+            (Self::Smtp, Security::Tls) => 465,
+            (Self::Smtp, Security::StartTls) => 587,
         }
     }
 }
@@ -81,47 +92,59 @@ impl Server {
     #[must_use]
     pub fn parse(url: &str, service: Service) -> Option<Self> {
         let url = url.trim().to_ascii_lowercase();
-        let (scheme, rest) = url
-            .split_once("://")
-            .map_or((None, &*url), |(scheme, rest)| (Some(scheme), rest));
-        let rest = rest.strip_suffix('/').unwrap_or(rest);
-        let (host, port) = match rest.rsplit_once(':') {
-            Some((host, port)) if !rest.ends_with(']') => {
-                (host, Some(port.parse().ok().filter(|port| *port != 0)?))
-            }
-            _ => (rest, None),
+        let (scheme, authority) = match url.split_once("://") {
+            Some((scheme, rest)) => (Some(scheme), rest),
+            None => (None, url.as_str()),
         };
+        let (host, port) = split_port(authority.strip_suffix('/').unwrap_or(authority))?;
 
         let security = match scheme {
             Some(scheme) => [Security::Tls, Security::StartTls]
                 .into_iter()
-                .find(|one| service.scheme(*one).0 == scheme)?,
-            None if port == Some(service.scheme(Security::StartTls).1) => Security::StartTls,
+                .find(|security| service.scheme(*security) == scheme)?,
+            None if port == Some(service.default_port(Security::StartTls)) => Security::StartTls,
             None => Security::Tls,
         };
-        let host = match host
-            .strip_prefix('[')
-            .and_then(|host| host.strip_suffix(']'))
-        {
-            Some(address) => address.parse::<Ipv6Addr>().ok()?.to_string(),
-            None => is_host(host).then(|| host.to_owned())?,
-        };
         Some(Self {
-            host,
-            port: port.unwrap_or(service.scheme(security).1),
+            host: parse_host(host)?,
+            port: port.unwrap_or(service.default_port(security)),
             security,
         })
     }
 
+    /// The URL that [`Self::parse`] reads back.
     #[must_use]
     pub fn url(&self, service: Service) -> String {
         let Self { host, port, .. } = self;
-        let (scheme, _) = service.scheme(self.security);
+        let scheme = service.scheme(self.security);
         if host.contains(':') {
             format!("{scheme}://[{host}]:{port}")
         } else {
             format!("{scheme}://{host}:{port}")
         }
+    }
+}
+
+/// Splits `HOST[:PORT]`. Returns `None` if the port is invalid.
+fn split_port(authority: &str) -> Option<(&str, Option<u16>)> {
+    match authority.rsplit_once(':') {
+        // A colon within brackets belongs to an IPv6 address.
+        Some((host, port)) if !authority.ends_with(']') => {
+            let port = port.parse().ok().filter(|port| *port != 0)?;
+            Some((host, Some(port)))
+        }
+        _ => Some((authority, None)),
+    }
+}
+
+/// Accepts a host name, or an IPv6 address in brackets.
+fn parse_host(host: &str) -> Option<String> {
+    match host
+        .strip_prefix('[')
+        .and_then(|host| host.strip_suffix(']'))
+    {
+        Some(address) => Some(address.parse::<Ipv6Addr>().ok()?.to_string()),
+        None => is_host(host).then(|| host.to_owned()),
     }
 }
 
@@ -141,14 +164,18 @@ fn is_host(text: &str) -> bool {
 pub fn is_address(text: &str) -> bool {
     let is_plain =
         |byte: u8| byte.is_ascii_alphanumeric() || b"!#$%&'*+-/=?^_`{|}~".contains(&byte);
-    let is_name = |name: &str| {
-        name.split('.')
+    let is_local_part = |text: &str| {
+        text.split('.')
             .all(|word| !word.is_empty() && word.bytes().all(is_plain))
     };
+
+    let Some((local_part, domain)) = text.split_once('@') else {
+        return false;
+    };
     text.len() <= ADDRESS_MAX_BYTES
-        && text
-            .split_once('@')
-            .is_some_and(|(name, domain)| is_name(name) && domain.contains('.') && is_host(domain))
+        && is_local_part(local_part)
+        && domain.contains('.')
+        && is_host(domain)
 }
 
 /// Whether this can be the name of a login.

@@ -4,7 +4,8 @@ use std::io;
 
 use crate::limits::SAID_MAX_CHARS;
 
-/// After [`Error::Unreachable`] and [`Error::Misbehaved`] a connection is of no more use.
+/// Why a mail server could not be used. After [`Error::Unreachable`] and [`Error::Misbehaved`] a
+/// connection is of no more use.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Error {
     #[error("the server refused the name or the password")]
@@ -20,32 +21,30 @@ pub enum Error {
     Unreachable,
     #[error("the server broke the protocol or a limit")]
     Misbehaved,
-    /// It holds the server's words, as one short line of ASCII.
+    /// It holds the server's reason, as one short line of ASCII.
     #[error("the server refused the command")]
     Rejected(String),
-    /// A mail was handed over, and no answer came. After any other error the mail was surely not
+    /// A mail was transmitted, and no answer came. After any other error the mail was certainly not
     /// sent.
     #[error("the server may have taken the mail")]
     OutcomeUnknown,
 }
 
 impl Error {
-    pub(crate) fn rejected(said: &[u8]) -> Self {
-        let shown = |byte: &u8| {
-            if byte.is_ascii_graphic() {
-                char::from(*byte)
-            } else {
-                ' '
-            }
-        };
-        Self::Rejected(
-            said.iter()
-                .take(SAID_MAX_CHARS)
-                .map(shown)
-                .collect::<String>()
-                .trim()
-                .to_owned(),
-        )
+    /// A rejection with this reason, made safe to show.
+    pub(crate) fn rejected(reason: &[u8]) -> Self {
+        let printable: String = reason
+            .iter()
+            .take(SAID_MAX_CHARS)
+            .map(|&byte| {
+                if byte.is_ascii_graphic() {
+                    char::from(byte)
+                } else {
+                    ' '
+                }
+            })
+            .collect();
+        Self::Rejected(printable.trim().to_owned())
     }
 
     /// The error that a failed TLS handshake means.

@@ -1,4 +1,4 @@
-//! Reads a mailbox by IMAP (RFC 3501).
+//! Reads a mail account by IMAP (RFC 3501).
 //!
 //! Folders are opened with `EXAMINE` and mails are fetched with `BODY.PEEK`, so nothing is marked
 //! as read. The only command that writes is the `APPEND` of a letter to Sent.
@@ -7,8 +7,8 @@
 //! structure, and the mails after it are still read.
 //!
 //! `async-imap` is not used: it allocates what a server announces, recurses as deep as a mail
-//! nests, and ends the session at a response that it can't parse. One mail could then block a
-//! mailbox for good.
+//! nests, and ends the session at a response that it can't parse. One mail could then block an
+//! account for good.
 
 mod connection;
 mod folder;
@@ -58,11 +58,28 @@ impl<S: AsyncRead + AsyncWrite + Send + Sync + Unpin> Stream for S {}
 pub struct Examined {
     /// When it changes, the UIDs that were seen before mean nothing.
     pub uid_validity: u32,
+    /// The UID that the next mail will have at least, if the server names it.
     pub uid_next: Option<u32>,
+    /// The number of mails.
     pub exists: u32,
 }
 
+/// A server's answer to `CAPABILITY`.
+struct Capabilities(Vec<u8>);
+
+impl Capabilities {
+    fn has(&self, name: &str) -> bool {
+        self.0
+            .split(|byte| *byte == b' ')
+            .any(|offered| offered.eq_ignore_ascii_case(name.as_bytes()))
+    }
+}
+
 impl Imap {
+    /// Connects with TLS and logs in.
+    ///
+    /// # Errors
+    /// If the server is unreachable or untrusted, or refuses the login.
     pub async fn connect(account: &Account) -> Result<Self, Error> {
         let connecting = async {
             let mut imap = Self::open(account).await?;
@@ -72,11 +89,11 @@ impl Imap {
         timeout(LOGIN_WITHIN, Box::pin(connecting)).await?
     }
 
-    async fn open(
-        Account {
+    /// Connects with TLS, and reads the greeting.
+    async fn open(account: &Account) -> Result<Self, Error> {
+        let Account {
             imap: server, ca, ..
-        }: &Account,
-    ) -> Result<Self, Error> {
+        } = account;
         let mut stream = TcpStream::connect((&*server.host, server.port)).await?;
         stream.set_nodelay(true)?;
         if server.security == Security::StartTls {
@@ -92,69 +109,82 @@ impl Imap {
         Ok(Self(connection))
     }
 
-    async fn log_in(&mut self, Account { user, password, .. }: &Account) -> Result<(), Error> {
-        let mut offered = Vec::new();
-        let note = |line: &[u8]| {
-            after(line, "CAPABILITY ")
-                .into_iter()
-                .for_each(|all| offered = all.to_vec())
-        };
-        self.0.ask("CAPABILITY", RESPONSE_MAX_BYTES, note).await?;
-        let offers = |word: &str| {
-            offered
-                .split(|byte| *byte == b' ')
-                .any(|one| one.eq_ignore_ascii_case(word.as_bytes()))
-        };
-        self.0.may_identify = offers("ID");
+    async fn log_in(&mut self, account: &Account) -> Result<(), Error> {
+        let capabilities = self.capabilities().await?;
+        self.0.may_identify = capabilities.has("ID");
 
-        let outcome = if offers("AUTH=PLAIN") {
-            let plain = Zeroizing::new(["", user, &password.0].join("\0"));
-            self.0
-                .hand_over(
-                    "AUTHENTICATE PLAIN",
-                    Zeroizing::new(BASE64.encode(plain.as_bytes())).as_bytes(),
-                )
-                .await
-        } else if !offers("LOGINDISABLED") {
-            let command = format!("LOGIN {} {{{}}}", quoted(user), password.0.len());
-            self.0.hand_over(&command, password.0.as_bytes()).await
-        } else if offers("AUTH=XOAUTH2") || offers("AUTH=OAUTHBEARER") {
-            Err(Error::NeedsOauth)
-        } else {
-            Err(Error::Misbehaved)
-        };
+        // The server's reason is dropped, since it could repeat the password.
+        self.authenticate(account, &capabilities)
+            .await
+            .map_err(|error| match error {
+                Error::Rejected(reason)
+                    if TRY_LATER.iter().any(|code| reason.starts_with(code)) =>
+                {
+                    Error::Unreachable
+                }
+                Error::Rejected(_) => Error::LoginRefused,
+                other => other,
+            })?;
 
-        // The server's words are dropped, since they could repeat the password.
-        outcome.map_err(|error| match error {
-            Error::Rejected(said) if TRY_LATER.iter().any(|code| said.starts_with(code)) => {
-                Error::Unreachable
-            }
-            Error::Rejected(_) => Error::LoginRefused,
-            other => other,
-        })?;
         self.0.allow_large_answers();
         Ok(())
     }
 
-    /// The folders that can hold mail, with the inbox first.
-    pub async fn folders(&mut self) -> Result<Vec<Folder>, Error> {
-        let mut listed = Vec::new();
-        let note = |line: &[u8]| {
-            if listed.len() < FOLDERS_MAX {
-                listed.extend(folder::listed(line));
+    async fn capabilities(&mut self) -> Result<Capabilities, Error> {
+        let mut list = Vec::new();
+        let on_response = |line: &[u8]| {
+            if let Some(names) = after(line, "CAPABILITY ") {
+                list = names.to_vec();
             }
         };
         self.0
-            .ask(r#"LIST "" "*""#, RESPONSE_MAX_BYTES, note)
+            .ask("CAPABILITY", RESPONSE_MAX_BYTES, on_response)
             .await?;
-        Ok(folder::with_roles(listed))
+        Ok(Capabilities(list))
+    }
+
+    /// Sends the password by the best method that the server offers.
+    async fn authenticate(
+        &mut self,
+        account: &Account,
+        capabilities: &Capabilities,
+    ) -> Result<(), Error> {
+        let Account { user, password, .. } = account;
+        if capabilities.has("AUTH=PLAIN") {
+            let plain = Zeroizing::new(["", user, &password.0].join("\0"));
+            let encoded = Zeroizing::new(BASE64.encode(plain.as_bytes()));
+            self.0
+                .hand_over("AUTHENTICATE PLAIN", encoded.as_bytes())
+                .await
+        } else if !capabilities.has("LOGINDISABLED") {
+            let command = format!("LOGIN {} {{{}}}", quoted(user), password.0.len());
+            self.0.hand_over(&command, password.0.as_bytes()).await
+        } else if capabilities.has("AUTH=XOAUTH2") || capabilities.has("AUTH=OAUTHBEARER") {
+            Err(Error::NeedsOauth)
+        } else {
+            Err(Error::Misbehaved)
+        }
+    }
+
+    /// The folders that can hold mail, with the inbox first.
+    pub async fn folders(&mut self) -> Result<Vec<Folder>, Error> {
+        let mut folders = Vec::new();
+        let on_response = |line: &[u8]| {
+            if folders.len() < FOLDERS_MAX {
+                folders.extend(folder::listed(line));
+            }
+        };
+        self.0
+            .ask(r#"LIST "" "*""#, RESPONSE_MAX_BYTES, on_response)
+            .await?;
+        Ok(folder::with_roles(folders))
     }
 
     /// Opens a folder for reading alone. The calls that take UIDs are about this folder.
     pub async fn examine(&mut self, folder: &str) -> Result<Examined, Error> {
         match self.examine_once(folder).await {
             // NetEase opens no folder before the client has named itself (RFC 2971). Other servers
-            // are not told.
+            // do not get the name.
             Err(Error::Rejected(_)) if std::mem::take(&mut self.0.may_identify) => {
                 self.0
                     .ask(r#"ID ("name" "Allod")"#, RESPONSE_MAX_BYTES, |_| {})
@@ -169,23 +199,25 @@ impl Imap {
         let mut uid_validity = None;
         let mut uid_next = None;
         let mut exists = 0;
-        let note = |line: &[u8]| {
-            let code = |name| number(after(line, name)?.split(|byte| *byte == b']').next()?);
-            uid_validity = code("OK [UIDVALIDITY ").or(uid_validity);
-            uid_next = code("OK [UIDNEXT ").or(uid_next);
-            exists = line
+        let on_response = |line: &[u8]| {
+            let response_code = |name| {
+                let mut parts = after(line, name)?.split(|byte| *byte == b']');
+                number(parts.next()?)
+            };
+            uid_validity = response_code("OK [UIDVALIDITY ").or(uid_validity);
+            uid_next = response_code("OK [UIDNEXT ").or(uid_next);
+            if let Some(count) = line
                 .to_ascii_uppercase()
                 .strip_suffix(b" EXISTS")
                 .and_then(number)
-                .unwrap_or(exists);
+            {
+                exists = count;
+            }
         };
 
+        let command = format!("EXAMINE {}", quoted(folder));
         self.0
-            .ask(
-                &format!("EXAMINE {}", quoted(folder)),
-                RESPONSE_MAX_BYTES,
-                note,
-            )
+            .ask(&command, RESPONSE_MAX_BYTES, on_response)
             .await?;
 
         // A server without UIDVALIDITY costs only a second look at mails, since each is also known
@@ -208,50 +240,51 @@ impl Imap {
         Ok(uids)
     }
 
-    /// The heads of up to [`crate::BATCH_MAX`] mails, in ascending order. Mails that are gone are
-    /// left out.
+    /// The summaries of up to [`crate::BATCH_MAX`] mails, in ascending order. Mails that are gone
+    /// are left out.
     pub async fn heads(&mut self, uids: &[u32]) -> Result<Vec<Head>, Error> {
-        let mut wanted = BTreeSet::from_iter(uids.iter().copied());
-        let mut heads = BTreeMap::new();
+        let mut missing: BTreeSet<u32> = uids.iter().copied().collect();
+        let mut summaries = BTreeMap::new();
         // The second round is for mails whose structure the server could not tell, or we could not
         // read.
         for structure in ["BODYSTRUCTURE ", ""] {
-            if wanted.is_empty() {
+            if missing.is_empty() {
                 break;
             }
 
             let items = format!(
                 "UID INTERNALDATE RFC822.SIZE {structure}BODY.PEEK[HEADER]<0.{HEADER_MAX_BYTES}>"
             );
-            let command = format!("UID FETCH {} ({items})", ranges(&wanted));
-            let note = |line: &[u8]| {
-                heads.extend(
-                    Head::read(line)
-                        .filter(|head| wanted.remove(&head.uid))
-                        .map(|head| (head.uid, head)),
-                );
+            let command = format!("UID FETCH {} ({items})", ranges(&missing));
+            let on_response = |line: &[u8]| {
+                if let Some(summary) = Head::read(line)
+                    && missing.remove(&summary.uid)
+                {
+                    summaries.insert(summary.uid, summary);
+                }
             };
-            match self.0.ask(&command, RESPONSE_MAX_BYTES, note).await {
+            match self.0.ask(&command, RESPONSE_MAX_BYTES, on_response).await {
                 Err(Error::Rejected(_)) if !structure.is_empty() => {}
                 outcome => outcome?,
             }
         }
-        Ok(heads.into_values().collect())
+        Ok(summaries.into_values().collect())
     }
 
     /// A whole mail, cut at `max_bytes`. `None` if it is gone.
     pub async fn mail(&mut self, uid: u32, max_bytes: usize) -> Result<Option<Vec<u8>>, Error> {
         let mut found = None;
         let max_bytes = max_bytes.min(BODY_MAX_BYTES);
-        let note = |line: &[u8]| {
+        let on_response = |line: &[u8]| {
             let fetched = Fetched::read(line).filter(|fetched| fetched.number("UID") == Some(uid));
             if let Some(body) = fetched.as_ref().and_then(Fetched::body) {
                 found = Some(body[..body.len().min(max_bytes)].to_vec());
             }
         };
+
         let command = format!("UID FETCH {uid} (UID BODY.PEEK[]<0.{max_bytes}>)");
         self.0
-            .ask(&command, max_bytes + RESPONSE_MAX_BYTES, note)
+            .ask(&command, max_bytes + RESPONSE_MAX_BYTES, on_response)
             .await?;
         Ok(found)
     }
@@ -259,44 +292,36 @@ impl Imap {
     /// Leaves a copy of a sent mail in Sent, unless the provider did. Returns whether there is such
     /// a folder.
     pub async fn keep_in_sent(&mut self, message_id: &str, mail: &[u8]) -> Result<bool, Error> {
-        let Some((sent, is_there)) = self.look_in_sent(message_id).await? else {
+        let Some((sent, has_mail)) = self.look_in_sent(message_id).await? else {
             return Ok(false);
         };
 
-        if !is_there {
+        if !has_mail {
             let mail = with_crlf(mail);
-            self.0
-                .hand_over(
-                    &format!("APPEND {} (\\Seen) {{{}}}", quoted(&sent.name), mail.len()),
-                    &mail,
-                )
-                .await?;
+            let command = format!("APPEND {} (\\Seen) {{{}}}", quoted(&sent.name), mail.len());
+            self.0.hand_over(&command, &mail).await?;
         }
         Ok(true)
     }
 
+    /// Whether Sent has a mail with this `Message-ID`.
     pub async fn is_in_sent(&mut self, message_id: &str) -> Result<bool, Error> {
         Ok(self
             .look_in_sent(message_id)
             .await?
-            .is_some_and(|(_, is_there)| is_there))
+            .is_some_and(|(_, has_mail)| has_mail))
     }
 
+    /// Says goodbye, without waiting long for the answer.
     pub async fn logout(mut self) {
-        let _ = timeout(
-            GOODBYE_WITHIN,
-            self.0.ask("LOGOUT", RESPONSE_MAX_BYTES, |_| {}),
-        )
-        .await;
+        let logout = self.0.ask("LOGOUT", RESPONSE_MAX_BYTES, |_| {});
+        let _ = timeout(GOODBYE_WITHIN, logout).await;
     }
 
+    /// The folder Sent, if there is one, and whether it has a mail with this `Message-ID`.
     async fn look_in_sent(&mut self, message_id: &str) -> Result<Option<(Folder, bool)>, Error> {
-        let Some(sent) = self
-            .folders()
-            .await?
-            .into_iter()
-            .find(|one| one.role == Role::Sent)
-        else {
+        let folders = self.folders().await?;
+        let Some(sent) = folders.into_iter().find(|folder| folder.role == Role::Sent) else {
             return Ok(None);
         };
 
@@ -310,7 +335,7 @@ impl Imap {
     async fn search(&mut self, criteria: &str) -> Result<Vec<u32>, Error> {
         let mut uids = Vec::new();
         let mut bytes = 0;
-        let note = |line: &[u8]| {
+        let on_response = |line: &[u8]| {
             bytes += line.len();
             if bytes <= SEARCH_MAX_BYTES
                 && let Some(found) = after(line, "SEARCH ")
@@ -320,7 +345,11 @@ impl Imap {
         };
 
         self.0
-            .ask(&format!("UID SEARCH {criteria}"), SEARCH_MAX_BYTES, note)
+            .ask(
+                &format!("UID SEARCH {criteria}"),
+                SEARCH_MAX_BYTES,
+                on_response,
+            )
             .await?;
         if bytes > SEARCH_MAX_BYTES || self.0.has_skipped() {
             return Err(Error::Misbehaved);
@@ -334,15 +363,15 @@ impl Imap {
 
 /// Writes UIDs as a set such as `1:3,7`, since servers limit the length of a command.
 fn ranges(uids: &BTreeSet<u32>) -> String {
-    let uids = Vec::from_iter(uids.iter().copied());
-    let run = |run: &[u32]| match run {
-        [first, .., last] => format!("{first}:{last}"),
-        _ => run[0].to_string(),
-    };
-    uids.chunk_by(|one, next| one + 1 == *next)
-        .map(run)
-        .collect::<Vec<_>>()
-        .join(",")
+    let uids: Vec<u32> = uids.iter().copied().collect();
+    let runs: Vec<String> = uids
+        .chunk_by(|uid, next| uid + 1 == *next)
+        .map(|run| match run {
+            [first, .., last] => format!("{first}:{last}"),
+            _ => run[0].to_string(),
+        })
+        .collect();
+    runs.join(",")
 }
 
 #[cfg(test)]

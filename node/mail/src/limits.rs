@@ -9,9 +9,10 @@ pub const SILENCE_MAX: Duration = Duration::from_secs(90);
 /// For one whole command. The largest mail takes this long at 700 kbit/s. RFC 5321 asks for as much
 /// after `DATA`.
 pub const COMMAND_WITHIN: Duration = Duration::from_secs(600);
+/// For logging out, whose answer does not matter.
 pub const GOODBYE_WITHIN: Duration = Duration::from_secs(2);
 
-/// How many heads one call fetches.
+/// How many summaries one call fetches.
 pub const BATCH_MAX: usize = 500;
 /// A mail's header is cut here. Those of large providers have up to 20 KiB.
 pub const HEADER_MAX_BYTES: usize = 64 << 10;
@@ -29,6 +30,7 @@ pub const COMMAND_MAX_BYTES: usize = 256 << 20;
 pub const DEPTH_MAX: usize = 32;
 /// How many values one response may have. A part of a mail has about twenty.
 pub const VALUES_MAX: usize = 20_000;
+/// The most folders that are listed.
 pub const FOLDERS_MAX: usize = 5_000;
 /// The name of a folder.
 pub const NAME_MAX_BYTES: usize = 1_000;

@@ -13,6 +13,7 @@ use crate::{Security, Server, Service, is_user};
 /// An autoconfig file has about 3 KiB.
 pub const AUTOCONFIG_MAX_BYTES: u64 = 64 << 10;
 
+/// What is known about an address's provider.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Provider {
     Known(Settings),
@@ -20,6 +21,7 @@ pub enum Provider {
     NeedsOauth,
 }
 
+/// A provider's servers, and the name to log in with.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Settings {
     pub imap: Server,
@@ -98,10 +100,10 @@ const MICROSOFT_SERVERS: [&str; 3] = [
     "imap-mail.outlook.com",
 ];
 
-/// What the table says about an address in lower case.
+/// Looks an address in lower case up in the table of providers.
 #[must_use]
 pub fn listed(address: &str) -> Option<Provider> {
-    let (name, domain) = address.split_once('@')?;
+    let (local_part, domain) = address.split_once('@')?;
     let (brand, ending) = domain.split_once('.')?;
     let country = ending
         .strip_prefix("co.")
@@ -111,13 +113,20 @@ pub fn listed(address: &str) -> Option<Provider> {
         return Some(Provider::NeedsOauth);
     }
 
-    let (_, imap, smtp, login) = TABLE
-        .iter()
-        .find(|(domains, ..)| domains.split(' ').any(|one| one == domain))?;
+    let (_, imap, smtp, login) = TABLE.iter().find(|(domains, ..)| {
+        domains
+            .split(' ')
+            .any(|listed_domain| listed_domain == domain)
+    })?;
+    let user = if *login == Login::Name {
+        local_part
+    } else {
+        address
+    };
     Some(Provider::Known(Settings {
         imap: Server::parse(imap, Service::Imap)?,
         smtp: Server::parse(smtp, Service::Smtp),
-        user: if *login == Login::Name { name } else { address }.to_owned(),
+        user: user.to_owned(),
         wants_app_password: *login == Login::AppPassword,
     }))
 }
@@ -161,19 +170,21 @@ struct Entry {
 impl Entry {
     /// `None` unless it is of this service and has TLS.
     fn server(&self, service: Service) -> Option<Server> {
-        let kind = if service == Service::Imap {
-            "imap"
-        } else {
-            "smtp"
+        let kind = match service {
+            Service::Imap => "imap",
+            Service::Smtp => "smtp",
         };
-        let sockets = [("SSL", Security::Tls), ("STARTTLS", Security::StartTls)];
-        let (_, security) = sockets
-            .into_iter()
-            .find(|(word, _)| self.kind == kind && self.socket == *word)?;
-        Some(Server {
-            security,
-            ..Server::parse(&format!("{}:{}", self.host, self.port), service)?
-        })
+        if self.kind != kind {
+            return None;
+        }
+
+        let security = match self.socket.as_str() {
+            "SSL" => Security::Tls,
+            "STARTTLS" => Security::StartTls,
+            _ => return None,
+        };
+        let server = Server::parse(&format!("{}:{}", self.host, self.port), service)?;
+        Some(Server { security, ..server })
     }
 
     fn is_oauth_only(&self) -> bool {
@@ -191,6 +202,7 @@ pub fn from_autoconfig(file: &[u8], address: &str) -> Option<Provider> {
             .iter()
             .find_map(|entry| Some((entry, entry.server(service)?)))
     };
+
     let (entry, imap) = best(Service::Imap)?;
     if entry.is_oauth_only() || needs_oauth(&imap) {
         return Some(Provider::NeedsOauth);
@@ -200,23 +212,24 @@ pub fn from_autoconfig(file: &[u8], address: &str) -> Option<Provider> {
         &entry.user
     } else {
         address
-    }
-    .to_owned();
+    };
     let wants_app_password = wants_app_password(&imap);
     Some(Provider::Known(Settings {
         imap,
         smtp: best(Service::Smtp).map(|(_, smtp)| smtp),
-        user,
+        user: user.to_owned(),
         wants_app_password,
     }))
 }
 
+/// The servers of an autoconfig file, with its placeholders filled in from `address`.
 fn entries(xml: &str, address: &str) -> Option<Vec<Entry>> {
-    let (name, domain) = address.split_once('@')?;
+    let (local_part, domain) = address.split_once('@')?;
     let mut reader = Reader::from_str(xml);
     let mut entries = Vec::new();
     let mut entry = Entry::default();
     let mut text = String::new();
+
     loop {
         match reader.read_event().ok()? {
             Event::Start(tag) => {
@@ -243,7 +256,7 @@ fn entries(xml: &str, address: &str) -> Option<Vec<Entry>> {
                     "socketType" => entry.socket = value,
                     "username" => {
                         entry.user = value
-                            .replace("%EMAILLOCALPART%", name)
+                            .replace("%EMAILLOCALPART%", local_part)
                             .replace("%EMAILADDRESS%", address)
                     }
                     "authentication" => entry.logins.push(value),

@@ -1,7 +1,7 @@
 //! Sends one mail by SMTP.
 //!
-//! The commands are given one by one, since only so can "surely not sent" be told from "maybe
-//! sent".
+//! The commands are sent one by one, since that is the only way to tell "certainly not sent" from
+//! "maybe sent".
 
 mod transport;
 
@@ -40,6 +40,11 @@ pub async fn send(account: &Account, to: &str, mail: &[u8]) -> Result<(), Error>
 }
 
 impl Smtp {
+    /// Connects with TLS and logs in.
+    ///
+    /// # Errors
+    /// If the account has no SMTP server, or that is unreachable or untrusted, or refuses the
+    /// login.
     pub async fn connect(account: &Account) -> Result<Self, Error> {
         let connection = timeout(LOGIN_WITHIN, Box::pin(log_in(account))).await??;
         Ok(Self {
@@ -52,8 +57,10 @@ impl Smtp {
     /// sent.
     pub async fn send(mut self, to: &str, mail: &[u8]) -> Result<(), Error> {
         timeout(SILENCE_MAX, self.announce(to, mail)).await??;
-        let outcome = match timeout(COMMAND_WITHIN, self.connection.message(&with_crlf(mail))).await
-        {
+
+        let content = with_crlf(mail);
+        let sending = timeout(COMMAND_WITHIN, self.connection.message(&content));
+        let outcome = match sending.await {
             Ok(Ok(answer)) if answer.has_code(250) => Ok(()),
             Ok(Err(error)) if error.status().is_some() => Err(refusal(&error)),
             _ => return Err(Error::OutcomeUnknown),
@@ -62,10 +69,12 @@ impl Smtp {
         outcome
     }
 
+    /// Says goodbye, without waiting long for the answer.
     pub async fn quit(mut self) {
         let _ = timeout(GOODBYE_WITHIN, self.connection.quit()).await;
     }
 
+    /// Sends `MAIL`, `RCPT` and `DATA`, after which the server expects the mail.
     async fn announce(&mut self, to: &str, mail: &[u8]) -> Result<(), Error> {
         let address = |text: &str| match text.parse::<Address>() {
             Ok(address) if is_address(text) => Ok(address),
@@ -73,14 +82,17 @@ impl Smtp {
         };
         let from = address(&self.from)?;
         let to = address(to)?;
+
         let connection = &mut self.connection;
-        let is_8_bit = !mail.is_ascii()
+        let mut options = Vec::new();
+        if !mail.is_ascii()
             && connection
                 .server_info()
-                .supports_feature(Extension::EightBitMime);
-        let options = Vec::from_iter(
-            is_8_bit.then_some(MailParameter::Body(MailBodyParameter::EightBitMime)),
-        );
+                .supports_feature(Extension::EightBitMime)
+        {
+            options.push(MailParameter::Body(MailBodyParameter::EightBitMime));
+        }
+
         connection
             .command(Mail::new(Some(from), options))
             .await
@@ -108,9 +120,10 @@ async fn log_in(account: &Account) -> Result<AsyncSmtpConnection, Error> {
     let transport = Box::new(transport::open(server, account.ca.as_deref()).await?);
     let connecting = AsyncSmtpConnection::connect_with_transport(transport, &HELLO);
     let mut connection = connecting.await.map_err(|error| breakdown(&error))?;
-    let offers = connection.server_info();
-    if offers.get_auth_mechanism(&MECHANISMS).is_none() {
-        let has_oauth = offers.supports_auth_mechanism(Mechanism::Xoauth2);
+
+    let server_info = connection.server_info();
+    if server_info.get_auth_mechanism(&MECHANISMS).is_none() {
+        let has_oauth = server_info.supports_auth_mechanism(Mechanism::Xoauth2);
         return Err(if has_oauth {
             Error::NeedsOauth
         } else {
@@ -118,30 +131,21 @@ async fn log_in(account: &Account) -> Result<AsyncSmtpConnection, Error> {
         });
     }
 
-    match connection
-        .auth(
-            &MECHANISMS,
-            &Credentials::new(account.user.clone(), account.password.0.clone()),
-        )
-        .await
-    {
+    let credentials = Credentials::new(account.user.clone(), account.password.0.clone());
+    match connection.auth(&MECHANISMS, &credentials).await {
         Ok(_) => Ok(connection),
         Err(error) if error.is_permanent() => Err(Error::LoginRefused),
         Err(error) => Err(breakdown(&error)),
     }
 }
 
+/// The error for a command that failed, with the server's reason if it gave one.
 fn refusal(error: &smtp::Error) -> Error {
     let Some(code) = error.status() else {
         return breakdown(error);
     };
-    Error::rejected(
-        format!(
-            "{code} {}",
-            error.source().map(ToString::to_string).unwrap_or_default()
-        )
-        .as_bytes(),
-    )
+    let reason = error.source().map(ToString::to_string).unwrap_or_default();
+    Error::rejected(format!("{code} {reason}").as_bytes())
 }
 
 fn breakdown(error: &smtp::Error) -> Error {
@@ -153,12 +157,12 @@ fn breakdown(error: &smtp::Error) -> Error {
     }
 }
 
-/// Servers refuse a bare CR or LF, or disagree on what it means.
+/// Ends each line with CRLF. Servers refuse a bare CR or LF, or disagree on what it means.
 pub fn with_crlf(mail: &[u8]) -> Vec<u8> {
     let mut lines = Vec::with_capacity(mail.len());
-    for (at, byte) in mail.iter().enumerate() {
+    for (index, byte) in mail.iter().enumerate() {
         match byte {
-            b'\r' if mail.get(at + 1) == Some(&b'\n') => {}
+            b'\r' if mail.get(index + 1) == Some(&b'\n') => {}
             b'\r' | b'\n' => lines.extend(b"\r\n"),
             _ => lines.push(*byte),
         }

@@ -9,6 +9,7 @@ use rustls::{
         danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier},
         verify_server_name,
     },
+    crypto::CryptoProvider,
     pki_types::{CertificateDer, ServerName, UnixTime, pem::PemObject},
     server::ParsedCertificate,
 };
@@ -29,9 +30,11 @@ fn roots(pem: &str) -> Option<RootCertStore> {
     for certificate in CertificateDer::pem_slice_iter(pem.as_bytes()) {
         roots.add(certificate.ok()?).ok()?;
     }
-    Some(roots).filter(|roots| !roots.is_empty())
+    if roots.is_empty() { None } else { Some(roots) }
 }
 
+/// Makes the client's side of the handshake. `ca` holds certificates in PEM that are trusted in
+/// place of the system's.
 pub async fn handshake(
     stream: TcpStream,
     host: &str,
@@ -44,15 +47,7 @@ pub async fn handshake(
         .map_err(|_| Error::NoTls)?;
     let builder = match ca {
         Some(pem) => {
-            let roots = Arc::new(roots(pem).ok_or(Error::Untrusted)?);
-            let chains = WebPkiServerVerifier::builder_with_provider(roots, provider).build();
-            let named = CertificateDer::pem_slice_iter(pem.as_bytes())
-                .flatten()
-                .collect();
-            let verifier = OwnTrust {
-                chains: chains.map_err(|_| Error::Untrusted)?,
-                named,
-            };
+            let verifier = OwnTrust::from_pem(pem, provider).ok_or(Error::Untrusted)?;
             builder
                 .dangerous()
                 .with_custom_certificate_verifier(Arc::new(verifier))
@@ -61,6 +56,7 @@ pub async fn handshake(
             .with_platform_verifier()
             .map_err(|_| Error::Untrusted)?,
     };
+
     let name = ServerName::try_from(host.to_owned()).map_err(|_| Error::Unreachable)?;
     let connector = TlsConnector::from(Arc::new(builder.with_no_client_auth()));
     connector
@@ -69,7 +65,7 @@ pub async fn handshake(
         .map_err(|error| Error::of_handshake(&error))
 }
 
-/// Trusts what the mailbox's own authorities signed, and a server that presents one of those very
+/// Trusts what the account's own authorities signed, and a server that presents one of those very
 /// certificates.
 ///
 /// Proton Bridge signs its own certificate and marks it as an authority, which a chain may not
@@ -78,6 +74,20 @@ pub async fn handshake(
 struct OwnTrust {
     chains: Arc<WebPkiServerVerifier>,
     named: Vec<CertificateDer<'static>>,
+}
+
+impl OwnTrust {
+    fn from_pem(pem: &str, provider: Arc<CryptoProvider>) -> Option<Self> {
+        let roots = Arc::new(roots(pem)?);
+        Some(Self {
+            chains: WebPkiServerVerifier::builder_with_provider(roots, provider)
+                .build()
+                .ok()?,
+            named: CertificateDer::pem_slice_iter(pem.as_bytes())
+                .flatten()
+                .collect(),
+        })
+    }
 }
 
 impl ServerCertVerifier for OwnTrust {

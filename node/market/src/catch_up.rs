@@ -16,6 +16,7 @@ pub const CATCH_UP: &str = "/allod/market/catch-up/1";
 /// What precedes the gossipsub version in its protocol's name, and a board in its topic's name.
 pub const GOSSIP: &str = "/allod/market/gossip";
 
+/// What one market sends to a linked one.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Request {
     /// Asks for a [`NoticePage`] of the notices after a cursor. An empty or unknown cursor reads
@@ -56,8 +57,9 @@ impl NoticePage {
     /// Decodes a page that is within its limits.
     #[must_use]
     pub fn read(bytes: &[u8]) -> Option<Self> {
-        Self::decode(bytes).ok().filter(|page| {
-            page.notices.len() <= NOTICES_A_PAGE && page.next.len() <= CURSOR_MAX_BYTES
-        })
+        let page = Self::decode(bytes).ok()?;
+        let is_within_limits =
+            page.notices.len() <= NOTICES_A_PAGE && page.next.len() <= CURSOR_MAX_BYTES;
+        is_within_limits.then_some(page)
     }
 }

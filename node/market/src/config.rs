@@ -32,6 +32,7 @@ pub struct Config {
 }
 
 impl Config {
+    /// The length of a round in whole seconds, at least 1.
     pub(crate) fn round_s(&self) -> u64 {
         self.round.as_secs().max(1)
     }
@@ -46,7 +47,8 @@ pub struct Carried {
 
 impl Carried {
     pub(crate) fn has(&self, board: &Board) -> bool {
-        (self.countries.is_empty() || self.countries.contains(&board.country))
-            && (self.categories.is_empty() || self.categories.contains(&board.category))
+        let has_country = self.countries.is_empty() || self.countries.contains(&board.country);
+        let has_category = self.categories.is_empty() || self.categories.contains(&board.category);
+        has_country && has_category
     }
 }

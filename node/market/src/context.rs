@@ -8,6 +8,7 @@ use futures::future::BoxFuture;
 
 use crate::{config::Config, lookups::Lookups, outside::Outside, refusal::Answer, store::Store};
 
+/// The settings, the outside world and the database of a running market.
 pub(crate) struct Context {
     pub(crate) config: Config,
     pub(crate) outside: Arc<dyn Outside>,
@@ -40,13 +41,11 @@ impl Context {
 
         Ok(Box::pin(async move {
             let found = domain_file::found(keys.await.flatten().as_deref(), &claim.key);
-            if found == Found::Named
-                && store
-                    .change(move |ledger| ledger.note_proof(&claim, found))
-                    .await
-                    .is_err()
-            {
-                return Found::NoAnswer;
+            if found == Found::Named {
+                let saving = store.change(move |ledger| ledger.note_proof(&claim, found));
+                if saving.await.is_err() {
+                    return Found::NoAnswer;
+                }
             }
             found
         }))

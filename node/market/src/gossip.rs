@@ -57,6 +57,8 @@ pub(crate) struct Gossip {
 }
 
 impl Gossip {
+    /// Opens the port at `address`, and takes the lock that shows the operator's commands that
+    /// gossip runs.
     pub(crate) fn listen(
         address: &str,
         config: &Config,
@@ -70,21 +72,23 @@ impl Gossip {
             socket_of(address).ok_or_else(|| MarketError::BadGossip(address.to_owned()))?;
 
         // libp2p would share a port that is taken. This also chooses one, if the port is 0.
-        let listen = multiaddr_of(
-            TcpListener::bind(socket)
-                .and_then(|free| free.local_addr())
-                .map_err(failed)?,
-        );
+        let free_socket = TcpListener::bind(socket)
+            .and_then(|listener| listener.local_addr())
+            .map_err(failed)?;
+        let listen = multiaddr_of(free_socket);
+
         let topics = Topics::default();
-        let other = |why: String| failed(io::Error::other(why));
-        let mut swarm =
-            swarm::swarm(&ledger.key, topics.clone()).map_err(|error| other(error.to_string()))?;
+        let swarm_failed = |why: String| failed(io::Error::other(why));
+        let mut swarm = swarm::swarm(&ledger.key, topics.clone())
+            .map_err(|error| swarm_failed(error.to_string()))?;
         swarm
             .listen_on(listen.clone())
-            .map_err(|error| other(error.to_string()))?;
+            .map_err(|error| swarm_failed(error.to_string()))?;
+
         ledger.begin()?;
         let held = ledger.start_links(&config.carried)?;
         ledger.commit()?;
+
         let path = config.home.join(GOSSIP_LOCK);
         let lock = file::private()
             .open(&path)
@@ -105,6 +109,7 @@ impl Gossip {
         })
     }
 
+    /// Starts the tasks that run the swarm, the links and the announcements.
     pub(crate) fn spawn(self, context: &Arc<Context>, tasks: &mut JoinSet<()>) {
         let (driver, commands) = mpsc::channel(GOSSIP_WAITING);
         tasks.spawn(Driver::new(self.swarm, self.topics, Arc::clone(context)).run(commands));
@@ -126,10 +131,17 @@ async fn follow(context: Arc<Context>, driver: mpsc::Sender<Command>) {
     let mut running = HashMap::new();
     let seen = Arc::<Seen>::default();
     loop {
-        if let Ok((named, fresh)) = context.store.change(|ledger| ledger.follow_links()).await {
-            let ended = running.extract_if(|url, _| !named.contains(url) || fresh.contains(url));
-            ended.for_each(|(_, task): (_, tokio::task::AbortHandle)| task.abort());
-            for url in fresh {
+        if let Ok((configured, added)) = context.store.change(|ledger| ledger.follow_links()).await
+        {
+            running.retain(|url, task: &mut tokio::task::AbortHandle| {
+                let is_unchanged = configured.contains(url) && !added.contains(url);
+                if !is_unchanged {
+                    task.abort();
+                }
+                is_unchanged
+            });
+
+            for url in added {
                 // A ban may have been lifted, and then what it removed must be taken again.
                 seen.forget();
                 let link = Link::new(
@@ -142,10 +154,10 @@ async fn follow(context: Arc<Context>, driver: mpsc::Sender<Command>) {
             }
         }
 
-        if std::iter::from_fn(|| tasks.try_join_next())
-            .any(|ended| ended.is_err_and(|why| why.is_panic()))
-        {
-            return;
+        while let Some(outcome) = tasks.try_join_next() {
+            if outcome.is_err_and(|error| error.is_panic()) {
+                return;
+            }
         }
         sleep(FOLLOW_EVERY).await;
     }
@@ -158,10 +170,10 @@ async fn announce(
     news: &Notify,
     (boards, mut after): (Vec<String>, i64),
 ) -> Answer<()> {
-    let tell =
+    let send =
         |command| async move { driver.send(command).await.map_err(|_| Refusal::Fault(None)) };
     for board in boards {
-        tell(Command::Share(board, None)).await?;
+        send(Command::Share(board, None)).await?;
     }
 
     loop {
@@ -175,13 +187,16 @@ async fn announce(
             news.notify_one();
         }
 
-        let published = stored.iter().filter(|(.., own)| own.is_some()).count() as u32;
-        for (seq, board, own) in stored {
-            after = seq;
-            tell(Command::Share(board, own)).await?;
+        let published = stored
+            .iter()
+            .filter(|(.., own_notice)| own_notice.is_some())
+            .count() as u32;
+        for (sequence, board, own_notice) in stored {
+            after = sequence;
+            send(Command::Share(board, own_notice)).await?;
         }
 
-        tell(Command::News).await?;
+        send(Command::News).await?;
         sleep(NEWS_EVERY.max(2 * NOTICE_PACE * published)).await;
     }
 }

@@ -76,13 +76,12 @@ impl Held {
     fn json(value: &impl Serialize, bodies: &Pool, to: Address) -> Answer<Self> {
         let mut bytes = serde_json::to_vec(value).map_err(|_| Refusal::Fault(None))?;
         bytes.shrink_to_fit();
-        let share = (bytes.len() > SMALL_BODY_BYTES)
-            .then(|| bodies.take(Some(to), bytes.len()))
-            .transpose()?;
-        Ok(Self {
-            bytes,
-            shares: share.into_iter().collect(),
-        })
+
+        let mut shares = Vec::new();
+        if bytes.len() > SMALL_BODY_BYTES {
+            shares.push(bodies.take(Some(to), bytes.len())?);
+        }
+        Ok(Self { bytes, shares })
     }
 }
 
@@ -142,7 +141,7 @@ impl Server {
     /// Answers until it is dropped, which ends all its connections.
     pub(crate) async fn serve(self: Arc<Self>, listener: TcpListener) {
         let mut tasks = JoinSet::new();
-        let mut kept_out = LogLimiter::default();
+        let mut refusal_warnings = LogLimiter::default();
         loop {
             let accepted = tokio::select! {
                 accepted = listener.accept() => accepted,
@@ -154,12 +153,15 @@ impl Server {
             };
 
             let from = from.ip().to_canonical();
-            if let Ok(seat) = self
-                .connections
-                .take((!from.is_loopback()).then(|| from.into()), 1)
-            {
-                tasks.spawn(Arc::clone(&self).converse(stream, from, seat));
-            } else if let Some(times) = kept_out.count() {
+            // A local proxy connects for everybody, so the share of one address does not bind it.
+            let caller = if from.is_loopback() {
+                None
+            } else {
+                Some(from.into())
+            };
+            if let Ok(share) = self.connections.take(caller, 1) {
+                tasks.spawn(Arc::clone(&self).converse(stream, from, share));
+            } else if let Some(times) = refusal_warnings.count() {
                 tracing::warn!(
                     times,
                     "the market has too many connections, and turned one away"
@@ -168,17 +170,17 @@ impl Server {
         }
     }
 
-    async fn converse(self: Arc<Self>, stream: TcpStream, from: IpAddr, _seat: Share) {
+    async fn converse(self: Arc<Self>, stream: TcpStream, from: IpAddr, _share: Share) {
         // Without it an answer is only slower.
         let _ = stream.set_nodelay(true);
-        let opening = tls::accept(self.context.config.certificate.as_deref(), stream);
-        let Ok(Ok(stream)) = timeout(CLIENT_DEADLINE, opening).await else {
+        let handshake = tls::accept(self.context.config.certificate.as_deref(), stream);
+        let Ok(Ok(stream)) = timeout(CLIENT_DEADLINE, handshake).await else {
             return;
         };
 
-        let began = Notify::new();
-        let answer = service_fn(|request| {
-            began.notify_one();
+        let request_began = Notify::new();
+        let service = service_fn(|request| {
+            request_began.notify_one();
             Box::pin(async { Ok::<_, Infallible>(self.answer(request, from).await) })
         });
         let mut connection = pin!(
@@ -187,77 +189,68 @@ impl Server {
                 .auto_date_header(false)
                 .header_read_timeout(CLIENT_DEADLINE)
                 .max_buf_size(HEAD_MAX_BYTES)
-                .serve_connection(TokioIo::new(stream), answer)
+                .serve_connection(TokioIo::new(stream), service)
         );
 
         // hyper has no deadline for writing, so a client that stops reading is ended here.
-        let stalled = async { while timeout(REQUEST_DEADLINE, began.notified()).await.is_ok() {} };
+        let stalled = async {
+            while timeout(REQUEST_DEADLINE, request_began.notified())
+                .await
+                .is_ok()
+            {}
+        };
         tokio::select! {
             _ = &mut connection => {}
             () = stalled => {}
         }
     }
 
+    /// Answers a probe at once, and routes any other request within the caller's limits.
     async fn answer(&self, request: Request<Incoming>, from: IpAddr) -> Response<Body> {
         match (request.method(), request.uri().path()) {
-            (&Method::GET | &Method::HEAD, "/health") => return probed(true),
-            (&Method::GET | &Method::HEAD, "/ready") => return probed(self.is_ready()),
+            (&Method::GET | &Method::HEAD, "/health") => return probed(StatusCode::OK),
+            (&Method::GET | &Method::HEAD, "/ready") if self.is_ready() => {
+                return probed(StatusCode::OK);
+            }
+            (&Method::GET | &Method::HEAD, "/ready") => {
+                return probed(StatusCode::SERVICE_UNAVAILABLE);
+            }
             _ => {}
         }
 
         let is_proxied = self.context.config.certificate.is_none();
-        let from = Address::from(if is_proxied {
+        let caller = if is_proxied {
             proxy::caller(from, request.headers())
         } else {
             from
-        });
-        let answered = match self.requests.take(Some(from), 1) {
+        };
+        let from = Address::from(caller);
+
+        let outcome = match self.requests.take(Some(from), 1) {
             Ok(share) => self.route(request, from, share).await,
             Err(refusal) => Err(refusal),
         };
-        match &answered {
-            Ok(_) => self.counters.served(),
-            Err(refusal) => self.counters.refused(refusal),
-        }
-
-        let (status, held) = answered.map(|held| (200, held)).unwrap_or_else(|refusal| {
-            let (status, error) = refusal.problem();
-            (
-                status,
-                Held {
+        match outcome {
+            Ok(body) => {
+                self.counters.served();
+                json_response(200, body)
+            }
+            Err(refusal) => {
+                self.counters.refused(&refusal);
+                let (status, error) = refusal.problem();
+                let body = Held {
                     bytes: serde_json::to_vec(&Refused { error }).unwrap_or_default(),
                     shares: Vec::new(),
-                },
-            )
-        });
-        let mut response = Response::new(Body::from(Bytes::from_owner(held)));
-        *response.status_mut() = StatusCode::from_u16(status).unwrap_or_default();
-
-        // No route uses cookies, so every site's scripts may call all of them.
-        for (name, value) in [
-            (header::CONTENT_TYPE, "application/json"),
-            (header::CACHE_CONTROL, "no-store"),
-            (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
-            (header::ACCESS_CONTROL_ALLOW_ORIGIN, "*"),
-            (
-                header::ACCESS_CONTROL_ALLOW_METHODS,
-                "GET, PUT, POST, DELETE",
-            ),
-            (
-                header::ACCESS_CONTROL_ALLOW_HEADERS,
-                "authorization, content-type",
-            ),
-            (header::ACCESS_CONTROL_MAX_AGE, "86400"),
-        ] {
-            response
-                .headers_mut()
-                .insert(name, HeaderValue::from_static(value));
+                };
+                json_response(status, body)
+            }
         }
-        response
     }
 
-    async fn receive(&self, body: Incoming, most_bytes: usize, from: Address) -> Answer<Held> {
-        Self::receive_in(&self.bodies, body, most_bytes, from).await
+    /// Reads a whole body of at most `max_bytes`, in the memory that is set aside for ordinary
+    /// bodies.
+    async fn receive(&self, body: Incoming, max_bytes: usize, from: Address) -> Answer<Held> {
+        Self::receive_in(&self.bodies, body, max_bytes, from).await
     }
 
     /// Reads a whole body. Memory is granted as the bytes come, so that announcing a large body
@@ -265,35 +258,38 @@ impl Server {
     async fn receive_in(
         bodies: &Pool,
         body: Incoming,
-        most_bytes: usize,
+        max_bytes: usize,
         from: Address,
     ) -> Answer<Held> {
-        if body.size_hint().lower() > most_bytes as u64 {
+        if body.size_hint().lower() > max_bytes as u64 {
             return Err(Refusal::TooLarge);
         }
 
-        let mut held = Held::default();
+        let mut received = Held::default();
         let mut chunks = Body::new(body).into_data_stream();
-        let whole = async {
+        let reading = async {
             while let Some(chunk) = chunks.next().await {
                 let chunk = chunk.map_err(|_| Refusal::Malformed("The body broke off."))?;
-                let size = held.bytes.len() + chunk.len();
-                if size > most_bytes {
+                let size = received.bytes.len() + chunk.len();
+                if size > max_bytes {
                     return Err(Refusal::TooLarge);
                 }
 
-                if size > SMALL_BODY_BYTES.max(held.bytes.capacity()) {
-                    let capacity = (2 * size).min(most_bytes);
-                    held.shares
-                        .push(bodies.take(Some(from), capacity - held.bytes.capacity())?);
-                    held.bytes.reserve_exact(capacity - held.bytes.len());
+                if size > SMALL_BODY_BYTES.max(received.bytes.capacity()) {
+                    let capacity = (2 * size).min(max_bytes);
+                    received
+                        .shares
+                        .push(bodies.take(Some(from), capacity - received.bytes.capacity())?);
+                    received
+                        .bytes
+                        .reserve_exact(capacity - received.bytes.len());
                 }
-                held.bytes.extend_from_slice(&chunk);
+                received.bytes.extend_from_slice(&chunk);
             }
-            Ok(held)
+            Ok(received)
         };
 
-        timeout(CLIENT_DEADLINE, whole)
+        timeout(CLIENT_DEADLINE, reading)
             .await
             .map_err(|_| Refusal::Malformed("The body came too slowly."))?
     }
@@ -303,18 +299,41 @@ impl Server {
     }
 }
 
-/// The answer to a probe, which takes no turn from real requests.
-fn probed(is_well: bool) -> Response<Body> {
-    let mut response = Response::default();
-    if !is_well {
-        *response.status_mut() = StatusCode::SERVICE_UNAVAILABLE;
-    }
+fn json_response(status: u16, body: Held) -> Response<Body> {
+    // No route uses cookies, so every site's scripts may call all of them.
+    let headers = [
+        (header::CONTENT_TYPE, "application/json"),
+        (header::CACHE_CONTROL, "no-store"),
+        (header::X_CONTENT_TYPE_OPTIONS, "nosniff"),
+        (header::ACCESS_CONTROL_ALLOW_ORIGIN, "*"),
+        (
+            header::ACCESS_CONTROL_ALLOW_METHODS,
+            "GET, PUT, POST, DELETE",
+        ),
+        (
+            header::ACCESS_CONTROL_ALLOW_HEADERS,
+            "authorization, content-type",
+        ),
+        (header::ACCESS_CONTROL_MAX_AGE, "86400"),
+    ];
 
+    let mut response = Response::new(Body::from(Bytes::from_owner(body)));
+    *response.status_mut() = StatusCode::from_u16(status).unwrap_or_default();
+    for (name, value) in headers {
+        response
+            .headers_mut()
+            .insert(name, HeaderValue::from_static(value));
+    }
     response
-        .headers_mut()
-        .insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
-    response
-        .headers_mut()
-        .insert(header::CONNECTION, HeaderValue::from_static("close"));
+}
+
+/// The answer to a probe, which counts against no limit of real requests.
+fn probed(status: StatusCode) -> Response<Body> {
+    let mut response = Response::default();
+    *response.status_mut() = status;
+
+    let headers = response.headers_mut();
+    headers.insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
+    headers.insert(header::CONNECTION, HeaderValue::from_static("close"));
     response
 }

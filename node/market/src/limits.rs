@@ -12,7 +12,9 @@ use allod_protocol::model::limits::{self, KEPT_SMALL_BYTES, QUOTES_PER_SELLER_MA
 /// A bound that a refusal names, and that `GET /v1/market` lists.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limit {
+    /// The name in refusals, in `GET /v1/market` and in the metrics.
     pub name: &'static str,
+    /// The largest amount that is allowed.
     pub most: u64,
 }
 
@@ -93,6 +95,7 @@ listed! {
     VERSIONS_A_NAME: "versions_a_name" = 100;
     /// The quotes of one registered domain for one wish.
     QUOTES_A_WISH: "quotes_a_wish" = QUOTES_PER_SELLER_MAX as u64;
+    /// The quotes of all sellers for one wish.
     QUOTES_A_BOX: "quotes_a_box" = 100;
     /// The bytes of each kind of message in one box, so that one kind can't crowd out another.
     /// Small kept messages don't count.
@@ -134,12 +137,13 @@ pub const SIZE_BYTES: &str = "size_bytes";
 /// The name of the limit on all backups together. They may fill this part of the operator's size,
 /// beside that size.
 pub const BACKUPS_SIZE_BYTES: &str = "backups_size_bytes";
+/// All backups together may fill one part in this many of the operator's size.
 pub const BACKUPS_SHARE: u64 = 4;
 /// Backups leave this much of the disk free, so that they never make the market count as full.
 pub const BACKUP_DISK_RESERVE_BYTES: u64 = 4 * DISK_RESERVE_BYTES;
-/// A backup reserves this part of its size for growing, and this many bytes more, which is about
-/// ten new loans.
+/// A backup reserves this part of its size for growing, and [`BACKUP_HEADROOM_BYTES`] more.
 pub const BACKUP_HEADROOM_SHARE: usize = 4;
+/// This is about ten new grants.
 pub const BACKUP_HEADROOM_BYTES: usize = 32 << 10;
 /// A backup that nobody renews is removed after this, which is a year and a month.
 pub const BACKUP_LIFE: Duration = Duration::from_secs(396 * 86_400);
@@ -154,8 +158,8 @@ pub const NETWORK_FACTOR: u64 = 4;
 pub const WEIGHT_MIN_BYTES: usize = 512;
 /// A frame below this size holds no message of a session, since those are padded.
 pub const SHORT_FRAME_BYTES: usize = 4_096;
-/// A kept message may be this much larger than the room that its slot was given, since it may be a
-/// taking back.
+/// A kept message may be this much larger than the space that its slot was given, since it may be a
+/// revocation.
 pub const KEPT_GRACE_BYTES: usize = KEPT_SMALL_BYTES;
 /// The kept messages of that size that a box takes even if the market is full: the news and the
 /// recall of two copies of a peer's home.
@@ -165,15 +169,17 @@ pub const RESERVED_SLOTS: u64 = 4;
 pub const SENDER_SAFE_SLOTS: u64 = 2;
 /// The items in the answer to one read.
 pub const ITEMS_AN_ANSWER: usize = 256;
-/// The reads of one address or /48 that the database's thread has before it. Further ones wait
-/// their turn.
+/// The reads of one address or /48 that are queued for the database's thread. Further ones wait.
 pub const READS_AT_ONCE: usize = 4;
 /// The space that stays free on the disk, so that closings can still be written.
 pub const DISK_RESERVE_BYTES: u64 = 64 << 20;
 
 pub const DAY: Duration = Duration::from_secs(86_400);
+/// How long an unread frame stays in memory.
 pub const FRAME_LIFE: Duration = Duration::from_secs(30);
+/// How long a box stores a choice.
 pub const CHOICE_LIFE: Duration = Duration::from_secs(3_600);
+/// How long a box stores a kept message.
 pub const KEPT_LIFE: Duration = Duration::from_secs(30 * 86_400);
 /// A quote outlives its wish by this, for a person who was away on the last day.
 pub const QUOTE_GRACE: Duration = Duration::from_secs(7 * 86_400);
@@ -205,6 +211,7 @@ pub const CONNECTIONS: Limit = Limit {
 pub const SCRAPES_AT_ONCE: usize = 8;
 /// The files that the process needs beside its connections.
 pub const OTHER_FILES: u64 = 256;
+/// The request line and the headers of one request.
 pub const HEAD_MAX_BYTES: usize = 16 * 1_024;
 /// A body up to this size needs no share of [`BODY_BYTES`].
 pub const SMALL_BODY_BYTES: usize = 9 * 1_024;
@@ -258,7 +265,7 @@ pub const TOPICS_MAX: usize = 512;
 pub const CATCH_UP_EVERY: Duration = Duration::from_secs(180);
 /// The pause before a link is tried again doubles from one second up to this.
 pub const REDIAL_MAX: Duration = Duration::from_secs(30);
-/// The pause before what was put off is read again doubles from the first to the second.
+/// The pause before deferred notices are read again doubles from the first to the second.
 pub const GAP_PAUSE: (Duration, Duration) =
     (Duration::from_secs(5), Duration::from_secs(6 * 3_600));
 

@@ -19,6 +19,7 @@ use crate::{
 /// A result that may still be on its way. `None` if its task was stopped.
 pub(crate) type Lookup<V> = Shared<BoxFuture<'static, Option<V>>>;
 
+/// The running and the recent fetches, by their questions.
 pub(crate) struct Lookups<K, V>(Mutex<Tables<K, V>>);
 
 struct Tables<K, V> {
@@ -39,7 +40,8 @@ impl<K: Eq + Hash, V: Clone + Send + Sync + 'static> Lookups<K, V> {
         }))
     }
 
-    /// Joins a recent fetch from `host`, or starts one. It goes on if nobody waits for it.
+    /// Joins a recent fetch from `host`, or starts one, which continues even if nobody waits for
+    /// it.
     pub(crate) fn start(
         &self,
         (key, host): (K, &str),
@@ -57,10 +59,10 @@ impl<K: Eq + Hash, V: Clone + Send + Sync + 'static> Lookups<K, V> {
         // A refused fetch counts for neither, and invented hosts below a domain do not use up the
         // domain's own.
         tables.by_asker.check(&asker, 1, now)?;
-        tables
-            .by_domain
-            .charge((registered(host), registered(host) == host), 1, now)?;
+        let domain = registered(host);
+        tables.by_domain.charge((domain, domain == host), 1, now)?;
         tables.by_asker.add(&asker, 1, now);
+
         tables.recent.retain(|_, (at, _)| is_recent(at));
         let task = tokio::spawn(async move {
             let _running = running;

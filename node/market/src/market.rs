@@ -1,4 +1,4 @@
-//! Starts and stops a market, and keeps its rounds.
+//! Starts and stops a market, and runs its periodic work.
 
 use std::{io, net::SocketAddr, sync::Arc, thread::JoinHandle, time::Duration};
 
@@ -25,8 +25,8 @@ use crate::{
     store::{Ledger, Store},
 };
 
-/// How often the clock is looked at. It is the wall clock, which may jump, so nothing sleeps until
-/// a time of it.
+/// How often the clock is read. It is the wall clock, which may jump, so nothing sleeps until a
+/// fixed time.
 const TICK: Duration = Duration::from_millis(100);
 const SWEEP_EVERY_S: u64 = 10;
 /// The sellers that are checked again in one sweep, which makes 138,000 a day.
@@ -53,8 +53,14 @@ impl Market {
         home::create_directory(dir).with_path(dir)?;
         let home = Home::open(dir)?;
         let (listener, address) = open_port(config.listen)?;
-        let (metrics_listener, metrics_address) =
-            config.metrics.map(open_port).transpose()?.unzip();
+        let (metrics_listener, metrics_address) = match config.metrics {
+            Some(socket) => {
+                let (listener, bound) = open_port(socket)?;
+                (Some(listener), Some(bound))
+            }
+            None => (None, None),
+        };
+
         let mut ledger = open_ledger(dir, Some(&config.url), Arc::clone(&outside))?;
         if ledger.url != config.url {
             return Err(MarketError::OtherUrl(ledger.url));
@@ -67,13 +73,14 @@ impl Market {
         ledger.detect_restore()?;
         ledger.commit()?;
         ledger.remove_stop_marks();
-        let gossip = config
-            .gossip
-            .as_ref()
-            .map(|address| Gossip::listen(address, &config, &mut ledger))
-            .transpose()?;
+
+        let gossip = match &config.gossip {
+            Some(address) => Some(Gossip::listen(address, &config, &mut ledger)?),
+            None => None,
+        };
         let watchers = ledger.watchers.clone();
         let about = about(&config, gossip.as_ref());
+
         let (store, thread) =
             Store::start(ledger).map_err(|error| MarketError::Database(error.to_string()))?;
         let context = Arc::new(Context {
@@ -81,6 +88,7 @@ impl Market {
             outside,
             store: store.clone(),
         });
+
         let mut tasks = JoinSet::new();
         if let Some(gossip) = gossip {
             gossip.spawn(&context, &mut tasks);
@@ -97,13 +105,11 @@ impl Market {
         }
 
         tasks.spawn(server.serve(listener));
-        tasks.spawn(every(
-            context.config.round_s(),
-            Arc::clone(&context),
-            release,
-        ));
+        let round_s = context.config.round_s();
+        tasks.spawn(every(round_s, Arc::clone(&context), release));
         tasks.spawn(every(SWEEP_EVERY_S, Arc::clone(&context), sweep));
         tasks.spawn(every(SWEEP_EVERY_S, context, check_sellers_again));
+
         Ok(Self {
             address,
             metrics_address,
@@ -185,6 +191,7 @@ fn connections() -> Limit {
     }
 }
 
+/// The answer to `GET /v1/market`.
 fn about(config: &Config, gossip: Option<&Gossip>) -> About {
     let size = Limit {
         name: limits::SIZE_BYTES,
@@ -216,28 +223,33 @@ fn every<F: Future<Output = ()>>(
     context: Arc<Context>,
     work: impl Fn(Arc<Context>) -> F,
 ) -> impl Future<Output = ()> {
-    let period = move |context: &Context| context.outside.now().as_millis() / 1_000 / period_s;
-    let mut last = period(&context);
+    let period_number =
+        move |context: &Context| context.outside.now().as_millis() / 1_000 / period_s;
+    let mut last = period_number(&context);
     async move {
         loop {
             sleep(TICK).await;
-            let present = period(&context);
-            if std::mem::replace(&mut last, present) != present {
+            let current = period_number(&context);
+            if current != last {
+                last = current;
                 work(Arc::clone(&context)).await;
             }
         }
     }
 }
 
-/// The store logs a failure, and the next round makes up for it.
+/// Publishes the round's wishes and closings. The store logs a failure, and the next round makes up
+/// for it.
 async fn release(context: Arc<Context>) {
     let _ = context.store.change(Ledger::release).await;
 }
 
+/// Removes all that has expired.
 async fn sweep(context: Arc<Context>) {
     while context.store.change(Ledger::sweep).await == Ok(true) {}
 }
 
+/// Asks the domains of some sellers whether they still name their keys.
 async fn check_sellers_again(context: Arc<Context>) {
     let check = async |claim: Claim| {
         let keys = context.outside.keys(claim.domain.clone()).await;

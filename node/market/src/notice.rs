@@ -40,6 +40,7 @@ pub struct Statement {
     pub content: Content,
 }
 
+/// The message that a notice carries.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Content {
     /// The bytes of a wish, an offer or a withdrawal.
@@ -55,6 +56,7 @@ impl Coded for Notice {
 impl Coded for Statement {}
 
 impl Statement {
+    /// Signs the statement with its origin's key.
     #[must_use]
     pub fn signed(self, key: &SigningIdentity) -> Notice {
         Notice {
@@ -91,6 +93,7 @@ impl Notice {
         self.checked().is_some()
     }
 
+    /// Verifies the signature and the content. Returns what the notice means for its board.
     pub(crate) fn checked(&self) -> Option<Entry> {
         let signature = self.signature.as_slice().try_into().ok()?;
         VerifyKey::from_bytes(self.statement.key)
@@ -119,10 +122,12 @@ impl Entry {
     /// Refuses a post that does not belong on this board of this origin.
     pub(crate) fn of(post: &Post, id: [u8; 16], board: Board, origin: &MarketUrl) -> Answer<Self> {
         let is_board = |kind, category, area| Board::of(kind, category, area) == board;
-        let (seller, name, issued, until, ends) = match post {
-            Post::Wish(wish)
-                if is_board(BoardKind::Wishes, wish.need.category, &wish.need.area) =>
-            {
+        let wrong_board = Refusal::Malformed("This message is not for this board.");
+        match post {
+            Post::Wish(wish) => {
+                if !is_board(BoardKind::Wishes, wish.need.category, &wish.need.area) {
+                    return Err(wrong_board);
+                }
                 if !wish
                     .inbox
                     .boxes
@@ -131,7 +136,7 @@ impl Entry {
                 {
                     return Err(Refusal::Malformed("The wish names no box at this market."));
                 }
-                return Ok(Self {
+                Ok(Self {
                     board,
                     slot: id,
                     id,
@@ -139,76 +144,65 @@ impl Entry {
                     until: wish.need.until(),
                     issued: None,
                     seller: None,
-                });
+                })
             }
-            Post::Offer(it)
-                if it
-                    .offer
-                    .areas
-                    .iter()
-                    .any(|at| is_board(BoardKind::Offers, it.offer.category, at)) =>
-            {
-                (
-                    &it.seller,
-                    &it.offer.name,
-                    it.offer.issued,
-                    it.offer.until,
-                    0,
-                )
+            Post::Offer(posted) => {
+                let offer = &posted.offer;
+                let mut areas = offer.areas.iter();
+                if !areas.any(|area| is_board(BoardKind::Offers, offer.category, area)) {
+                    return Err(wrong_board);
+                }
+                Ok(Self {
+                    board,
+                    slot: offer_slot(&posted.seller, offer.name.as_bytes()),
+                    id,
+                    rank: offer_rank(offer.issued),
+                    until: offer.until,
+                    issued: Some(offer.issued),
+                    seller: Some(claim(&posted.seller)),
+                })
             }
-            Post::Withdrawal(it)
-                if it
-                    .countries
-                    .iter()
-                    .any(|at| is_board(BoardKind::Offers, it.category, at)) =>
-            {
-                (&it.seller, &it.name, it.at, it.until, 1)
+            Post::Withdrawal(withdrawal) => {
+                let mut areas = withdrawal.countries.iter();
+                if !areas.any(|area| is_board(BoardKind::Offers, withdrawal.category, area)) {
+                    return Err(wrong_board);
+                }
+                Ok(Self {
+                    board,
+                    slot: offer_slot(&withdrawal.seller, withdrawal.name.as_bytes()),
+                    id,
+                    // It outranks an offer that was issued at the same time.
+                    rank: offer_rank(withdrawal.at).saturating_add(1),
+                    until: withdrawal.until,
+                    issued: Some(withdrawal.at),
+                    seller: Some(claim(&withdrawal.seller)),
+                })
             }
-            _ => return Err(Refusal::Malformed("This message is not for this board.")),
-        };
-
-        let hash = sha256(&[
-            b"allod/offer-slot/1",
-            seller.domain.as_bytes(),
-            b"/",
-            name.as_bytes(),
-        ]);
-        let rank = i64::try_from(issued.as_millis())
-            .unwrap_or(i64::MAX)
-            .saturating_mul(2)
-            .saturating_add(ends);
-        let slot = std::array::from_fn(|index| hash[index]);
-
-        Ok(Self {
-            board,
-            slot,
-            id,
-            rank,
-            until,
-            issued: Some(issued),
-            seller: Some(claim(seller)),
-        })
+            _ => Err(wrong_board),
+        }
     }
 
+    /// Whether it is a wish or an offer, and not a closing or a withdrawal.
     pub(crate) fn is_open(&self) -> bool {
         self.rank % 2 == 0
     }
 
     /// Until when something that it ends could still be valid, and so be replayed.
     pub(crate) fn kept_until(&self) -> Timestamp {
-        self.issued
-            .map_or(self.until, |issued| issued.after(OFFER_LIFETIME_MAX))
+        match self.issued {
+            Some(issued) => issued.after(OFFER_LIFETIME_MAX),
+            None => self.until,
+        }
     }
 
-    /// Refuses what lies so far ahead that it would stay too long, or outrank its seller's later
-    /// word.
+    /// Refuses a time so far ahead that the message would stay too long, or outrank its seller's
+    /// later ones.
     pub(crate) fn check_not_ahead(&self, now: Timestamp) -> Answer<()> {
         let latest = now.after(CLOCK_SKEW);
-        let is_near = self
-            .issued
-            .map_or(self.until <= latest.after(WISH_LIFETIME_MAX + DAY), |at| {
-                at <= latest
-            });
+        let is_near = match self.issued {
+            Some(issued) => issued <= latest,
+            None => self.until <= latest.after(WISH_LIFETIME_MAX + DAY),
+        };
         if is_near {
             Ok(())
         } else {
@@ -217,10 +211,24 @@ impl Entry {
     }
 }
 
+/// The slot that all versions of a seller's offer share.
+fn offer_slot(seller: &Seller, name: &[u8]) -> [u8; 16] {
+    let hash = sha256(&[b"allod/offer-slot/1", seller.domain.as_bytes(), b"/", name]);
+    std::array::from_fn(|index| hash[index])
+}
+
+/// A later offer ranks higher. The odd numbers are left for withdrawals.
+fn offer_rank(issued: Timestamp) -> i64 {
+    i64::try_from(issued.as_millis())
+        .unwrap_or(i64::MAX)
+        .saturating_mul(2)
+}
+
 pub(crate) fn read(bytes: &[u8]) -> Answer<Post> {
     Post::read(bytes).map_err(|_| Refusal::Malformed("The body is not a valid post."))
 }
 
+/// The domain and the key that a seller claims to have.
 pub(crate) fn claim(seller: &Seller) -> Claim {
     Claim {
         domain: seller.domain.clone(),

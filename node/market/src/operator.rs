@@ -54,6 +54,8 @@ impl From<Refusal> for MarketError {
 pub struct Operator(Ledger);
 
 impl Operator {
+    /// Opens the database in a market's home.
+    ///
     /// # Errors
     /// [`MarketError::NoMarket`] if no market has ever started from this home.
     pub fn open(home: &Path) -> Result<Self, MarketError> {
@@ -99,7 +101,11 @@ impl Operator {
         Ok(self.0.wishes_beginning(text)?)
     }
 
-    /// Names another market. If it is named already, the link is tried again at once.
+    /// Links with another market. If it is linked already, the link is tried again at once.
+    ///
+    /// # Errors
+    /// [`MarketError::Itself`] for this market's own URL, and [`MarketError::TooManyLinks`] beyond
+    /// [`LINKS_MAX`](crate::limits::LINKS_MAX).
     pub fn link(&mut self, url: &MarketUrl) -> Result<(), MarketError> {
         if *url == self.0.url {
             return Err(MarketError::Itself);
@@ -129,6 +135,7 @@ impl Operator {
             .is_ok_and(|file| file.try_lock_shared().is_err())
     }
 
+    /// Runs work in a transaction of its own.
     fn change<T>(&mut self, work: impl FnOnce(&mut Ledger) -> Answer<T>) -> Result<T, MarketError> {
         self.0.begin()?;
         let outcome = self.0.attempt(work);
@@ -140,17 +147,19 @@ impl Operator {
 /// The file in a home that is locked while its market listens for other markets.
 pub(crate) const GOSSIP_LOCK: &str = "gossip.lock";
 
+/// Fails if the directory is the home of a person's or a company's node.
 pub(crate) fn refuse_a_nodes(home: &Path) -> Result<(), MarketError> {
-    let is_a_nodes = ["vault", home::SETTINGS_FILE, "store"]
+    let is_node_home = ["vault", home::SETTINGS_FILE, "store"]
         .iter()
         .any(|part| home.join(part).exists());
-    if is_a_nodes {
+    if is_node_home {
         Err(MarketError::NodesHome)
     } else {
         Ok(())
     }
 }
 
+/// Opens a home's database. A new one is created for `url`.
 pub(crate) fn open_ledger(
     home: &Path,
     url: Option<&MarketUrl>,

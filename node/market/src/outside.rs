@@ -13,6 +13,7 @@ use futures::future::BoxFuture;
 
 /// The clock and the web.
 pub trait Outside: Send + Sync {
+    /// The wall clock's time.
     fn now(&self) -> Timestamp;
 
     /// The keys that a domain's file names, as [`domain_file::keys`] gives them.

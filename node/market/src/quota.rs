@@ -46,30 +46,38 @@ impl Address {
     /// The most that one customer commonly controls: an IPv4 address, or the first address of an
     /// IPv6 /48.
     pub(crate) fn site(self) -> Self {
-        self.network()
-            .map_or(self, |network| Self::V6(network << 8))
+        match self.network() {
+            Some(network) => Self::V6(network << 8),
+            None => self,
+        }
     }
 }
 
-/// Lets each site do a few things at once, and makes the rest wait. Sites share a fixed number of
+/// Lets each site run a few reads at once, and makes the rest wait. Sites share a fixed number of
 /// queues, by a hash that they can't foresee.
-pub(crate) struct Turns(RandomState, Vec<Arc<Semaphore>>);
+pub(crate) struct Turns {
+    hasher: RandomState,
+    queues: Vec<Arc<Semaphore>>,
+}
 
 impl Turns {
     const QUEUES: usize = 4_096;
 
     pub(crate) fn new() -> Self {
-        Self(
-            RandomState::new(),
-            (0..Self::QUEUES)
-                .map(|_| Arc::new(Semaphore::new(READS_AT_ONCE)))
-                .collect(),
-        )
+        let queues = (0..Self::QUEUES)
+            .map(|_| Arc::new(Semaphore::new(READS_AT_ONCE)))
+            .collect();
+        Self {
+            hasher: RandomState::new(),
+            queues,
+        }
     }
 
+    /// Waits until this address's site may run one more read.
     pub(crate) async fn take(&self, by: Address) -> Answer<OwnedSemaphorePermit> {
-        let queue = &self.1[(self.0.hash_one(by.site()) % Self::QUEUES as u64) as usize];
-        Arc::clone(queue)
+        let index = self.hasher.hash_one(by.site()) % Self::QUEUES as u64;
+        let queue = Arc::clone(&self.queues[index as usize]);
+        queue
             .acquire_owned()
             .await
             .map_err(|_| Refusal::Fault(None))
@@ -115,7 +123,8 @@ impl Quota {
         *used = used.saturating_add(amount);
     }
 
-    /// Where a key is counted in the present period.
+    /// Returns the counter's key for a caller's key, after clearing all counters if a new period
+    /// has begun.
     fn key(&mut self, key: impl Hash, now: Timestamp) -> u64 {
         let period = u128::from(now.as_millis()) / self.period.as_millis();
         if period != self.present {
@@ -139,15 +148,13 @@ pub(crate) struct AddressQuota {
 }
 
 impl AddressQuota {
+    /// A /48 gets [`NETWORK_FACTOR`] times the limit of one address.
     pub(crate) fn new(limit: Limit, period: Duration) -> Self {
-        Self::with_network(
-            limit,
-            Limit {
-                most: limit.most * NETWORK_FACTOR,
-                ..limit
-            },
-            period,
-        )
+        let network_limit = Limit {
+            most: limit.most * NETWORK_FACTOR,
+            ..limit
+        };
+        Self::with_network(limit, network_limit, period)
     }
 
     pub(crate) fn with_network(limit: Limit, network: Limit, period: Duration) -> Self {
@@ -185,6 +192,7 @@ impl AddressQuota {
         Ok(())
     }
 
+    /// Like [`Self::check`], with a count of its own for each `subject`.
     pub(crate) fn check_for(
         &mut self,
         by: Address,
@@ -193,11 +201,13 @@ impl AddressQuota {
         now: Timestamp,
     ) -> Answer<()> {
         self.addresses.check((by, &subject), amount, now)?;
-        by.network().map_or(Ok(()), |network| {
-            self.networks.check((network, &subject), amount, now)
-        })
+        if let Some(network) = by.network() {
+            self.networks.check((network, &subject), amount, now)?;
+        }
+        Ok(())
     }
 
+    /// Like [`Self::add`], with a count of its own for each `subject`.
     pub(crate) fn add_for(&mut self, by: Address, subject: impl Hash, amount: u64, now: Timestamp) {
         self.addresses.add((by, &subject), amount, now);
         if let Some(network) = by.network() {
@@ -236,27 +246,29 @@ impl Pool {
         }
     }
 
-    /// Takes an amount. `None` stands for the proxy, which speaks for everybody.
+    /// Takes an amount, or refuses if the pool or the caller's part of it is used up. `None` stands
+    /// for the proxy, which speaks for everybody.
     pub(crate) fn take(&self, by: Option<Address>, amount: usize) -> Answer<Share> {
         let amount = amount as u64;
         let mut taken = locked(&self.taken);
-        let own = taken.by_address.get(&by).copied().unwrap_or_default() + amount;
-        if taken.total + amount > self.limit.most
-            || (by.is_some() && own > self.limit.most / SHARES)
-        {
+        let address_total = taken.by_address.get(&by).copied().unwrap_or_default() + amount;
+        let is_pool_exhausted = taken.total + amount > self.limit.most;
+        let is_over_share = by.is_some() && address_total > self.limit.most / SHARES;
+        if is_pool_exhausted || is_over_share {
             return Err(Refusal::Limit(self.limit.name));
         }
 
         if let Some(network) = by.and_then(Address::network) {
-            let shared = taken.by_network.get(&network).copied().unwrap_or_default() + amount;
-            if shared > self.limit.most / NETWORK_SHARES {
+            let network_total =
+                taken.by_network.get(&network).copied().unwrap_or_default() + amount;
+            if network_total > self.limit.most / NETWORK_SHARES {
                 return Err(Refusal::Limit(self.limit.name));
             }
-            taken.by_network.insert(network, shared);
+            taken.by_network.insert(network, network_total);
         }
 
         taken.total += amount;
-        taken.by_address.insert(by, own);
+        taken.by_address.insert(by, address_total);
         Ok(Share {
             taken: Arc::clone(&self.taken),
             by,
@@ -288,10 +300,10 @@ impl Drop for Share {
     }
 }
 
-fn give_back<K: Hash + Eq>(held: &mut HashMap<K, u64>, by: K, amount: u64) {
-    let left = held.remove(&by).unwrap_or_default() - amount;
-    if left > 0 {
-        held.insert(by, left);
+fn give_back<K: Hash + Eq>(amounts: &mut HashMap<K, u64>, by: K, amount: u64) {
+    let remaining = amounts.remove(&by).unwrap_or_default() - amount;
+    if remaining > 0 {
+        amounts.insert(by, remaining);
     }
 }
 

@@ -6,16 +6,20 @@ use rusqlite::ErrorCode;
 
 use crate::limits::{Limit, SIZE_BYTES};
 
+/// A result whose error is sent to the caller as a refusal.
 pub(crate) type Answer<T> = Result<T, Refusal>;
 
+/// Why a request is refused. Each case has an HTTP status (`docs/PROTOCOL.md` §25).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Refusal {
     Malformed(&'static str),
+    /// The request lacks the box's secret.
     Forbidden,
     /// All else is in order, and this claim has not been checked or did not hold.
     Unproven(Claim),
     Banned,
     NotFound(&'static str),
+    /// The wish is closed, or the offer was replaced or withdrawn.
     Over,
     /// The stored backup is not the one that the caller expects.
     OtherVersion,
@@ -77,14 +81,12 @@ impl Refusal {
         } else {
             None
         };
-        (
-            status,
-            Problem {
-                code,
-                message: message.to_owned(),
-                limit,
-            },
-        )
+        let problem = Problem {
+            code,
+            message: message.to_owned(),
+            limit,
+        };
+        (status, problem)
     }
 }
 

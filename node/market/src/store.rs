@@ -1,8 +1,8 @@
 //! The database, and the one thread that uses it.
 //!
-//! Callers send closures. The thread takes all that wait, answers those that only look, and runs
-//! the others in one transaction. Their answers leave after its commit, so nobody is told or shown
-//! what a crash could undo.
+//! Callers send closures. The thread takes all that wait, answers those that only read, and runs
+//! the others in one transaction. Their answers leave after its commit, so nobody is shown what a
+//! crash could undo.
 
 mod backups;
 mod bans;
@@ -37,7 +37,7 @@ pub use self::{
     links::{Link, LinkState},
 };
 pub(crate) use self::{
-    ledger::{FILE, Ledger, registered},
+    ledger::{FILE, Ledger, Stock, registered},
     watchers::Watchers,
 };
 use crate::{
@@ -45,7 +45,7 @@ use crate::{
     refusal::{Answer, Refusal},
 };
 
-/// Tells a caller its outcome, given that of the commit.
+/// Sends a caller its outcome, given that of the commit.
 type Reply = Box<dyn FnOnce(Answer<()>)>;
 /// Runs in a transaction. Returns whether its work is kept, and its reply.
 type Change = Box<dyn FnOnce(&mut Ledger) -> (Answer<()>, Reply) + Send>;
@@ -56,7 +56,7 @@ enum Job {
     Stop,
 }
 
-/// The way to the database's thread.
+/// The handle to the database's thread.
 #[derive(Clone)]
 pub(crate) struct Store {
     jobs: mpsc::Sender<Job>,
@@ -65,13 +65,14 @@ pub(crate) struct Store {
 }
 
 impl Store {
+    /// Moves the database to a thread of its own.
     pub(crate) fn start(ledger: Ledger) -> io::Result<(Self, JoinHandle<()>)> {
-        let (jobs, waiting) = mpsc::channel(JOBS_MAX);
+        let (jobs, queue) = mpsc::channel(JOBS_MAX);
         let is_failing = Arc::<AtomicBool>::default();
         let flag = Arc::clone(&is_failing);
         let thread = std::thread::Builder::new()
             .name("market".to_owned())
-            .spawn(move || run(ledger, waiting, &flag))?;
+            .spawn(move || run(ledger, queue, &flag))?;
         Ok((Self { jobs, is_failing }, thread))
     }
 
@@ -88,12 +89,11 @@ impl Store {
         work: impl FnOnce(&mut Ledger) -> Answer<T> + Send + 'static,
     ) -> Answer<T> {
         let (done, answer) = oneshot::channel();
-        // Nobody waits if the caller hung up.
-        self.ask(
-            Job::Look(Box::new(move |ledger| drop(done.send(work(ledger))))),
-            answer,
-        )
-        .await
+        let job = Job::Look(Box::new(move |ledger| {
+            // Nobody waits if the caller hung up.
+            let _ = done.send(work(ledger));
+        }));
+        self.ask(job, answer).await
     }
 
     /// Runs work, and returns when it is durable. Work that is refused leaves nothing behind.
@@ -104,11 +104,11 @@ impl Store {
         let (done, answer) = oneshot::channel();
         let change: Change = Box::new(move |ledger| {
             let outcome = ledger.attempt(work);
-            let kept = outcome.as_ref().map(drop).map_err(Refusal::clone);
-            (
-                kept,
-                Box::new(move |committed| drop(done.send(committed.and(outcome)))),
-            )
+            let status = outcome.as_ref().map(drop).map_err(Refusal::clone);
+            let reply: Reply = Box::new(move |committed| {
+                let _ = done.send(committed.and(outcome));
+            });
+            (status, reply)
         });
         self.ask(Job::Change(change), answer).await
     }
@@ -133,65 +133,79 @@ impl Store {
     }
 }
 
-fn run(mut ledger: Ledger, mut waiting: mpsc::Receiver<Job>, is_failing: &AtomicBool) {
+/// The body of the database's thread.
+fn run(mut ledger: Ledger, mut queue: mpsc::Receiver<Job>, is_failing: &AtomicBool) {
     let mut batch = Vec::new();
-    let mut troubles = (LogLimiter::default(), LogLimiter::default());
-    let mut goes_on = true;
-    while goes_on && waiting.blocking_recv_many(&mut batch, JOBS_MAX) > 0 {
+    let mut log = TroubleLog::default();
+    let mut is_stopping = false;
+    while !is_stopping && queue.blocking_recv_many(&mut batch, JOBS_MAX) > 0 {
         let mut changes = Vec::new();
         for job in batch.drain(..) {
             match job {
-                Job::Look(look) => look(&mut ledger),
+                Job::Look(read) => read(&mut ledger),
                 Job::Change(change) => changes.push(change),
-                Job::Stop => goes_on = false,
+                Job::Stop => is_stopping = true,
             }
         }
         if !changes.is_empty() {
-            commit(&mut ledger, changes, &mut troubles, is_failing);
+            commit(&mut ledger, changes, &mut log, is_failing);
         }
     }
 
-    if !goes_on && let Err(error) = ledger.leave_stop_mark() {
+    if is_stopping && let Err(error) = ledger.leave_stop_mark() {
         tracing::warn!(%error, "the market's stop can't be marked in its folder");
     }
 }
 
+/// Runs the changes in one transaction, and then answers their callers.
 fn commit(
     ledger: &mut Ledger,
     changes: Vec<Change>,
-    (full, faults): &mut (LogLimiter, LogLimiter),
+    log: &mut TroubleLog,
     is_failing: &AtomicBool,
 ) {
     let begun = ledger.begin();
-    let (kept, replies): (Vec<_>, Vec<_>) =
+    let (statuses, replies): (Vec<_>, Vec<_>) =
         changes.into_iter().map(|change| change(ledger)).unzip();
-    let is_full = kept.contains(&Err(Refusal::FULL));
 
     // SQLite gives up the whole transaction if the disk fills in the middle of it.
+    let is_full = statuses.contains(&Err(Refusal::FULL));
     let committed = begun
         .and_then(|()| ledger.commit())
-        .map_err(|why| if is_full { Refusal::FULL } else { why });
-    for outcome in kept.iter().chain([&committed]) {
-        match outcome {
-            Err(Refusal::Fault(why)) => {
-                if let Some(times) = faults.count() {
-                    tracing::error!(?why, times, "the market's database failed");
-                }
-            }
-            Err(refusal) if *refusal == Refusal::FULL => {
-                if let Some(times) = full.count() {
-                    tracing::warn!(times, "the market is full, and takes nothing new");
-                }
-            }
-            _ => {}
+        .map_err(|refusal| if is_full { Refusal::FULL } else { refusal });
+
+    for status in statuses.iter().chain([&committed]) {
+        if let Err(refusal) = status {
+            log.report(refusal);
         }
     }
-
-    let has_fault = kept
+    let has_fault = statuses
         .iter()
-        .any(|outcome| matches!(outcome, Err(Refusal::Fault(_))));
+        .any(|status| matches!(status, Err(Refusal::Fault(_))));
     is_failing.store(has_fault || committed.is_err(), Ordering::Relaxed);
-    replies
-        .into_iter()
-        .for_each(|reply| reply(committed.clone()));
+
+    for reply in replies {
+        reply(committed.clone());
+    }
+}
+
+/// Logs the refusals that need the operator, at a limited rate.
+#[derive(Default)]
+struct TroubleLog {
+    full: LogLimiter,
+    faults: LogLimiter,
+}
+
+impl TroubleLog {
+    fn report(&mut self, refusal: &Refusal) {
+        if let Refusal::Fault(why) = refusal {
+            if let Some(times) = self.faults.count() {
+                tracing::error!(?why, times, "the market's database failed");
+            }
+        } else if *refusal == Refusal::FULL
+            && let Some(times) = self.full.count()
+        {
+            tracing::warn!(times, "the market is full, and takes nothing new");
+        }
+    }
 }

@@ -1,6 +1,6 @@
 //! Describes computed answers for people, on the page and in the terminal alike.
 
-use allod_core::computed::{AGE_BANDS, MONTHLY_MAX, NO_CURRENCY, YEARLY_MAX_KWH};
+use allod_finance::computed::{AGE_BANDS, MONTHLY_MAX, NO_CURRENCY, YEARLY_MAX_KWH};
 use allod_formats::json::scalar_to_json;
 use allod_protocol::model::{
     market::{Area, ComputedAnswer},
@@ -22,7 +22,15 @@ pub fn key(answer: ComputedAnswer) -> String {
 /// What an answer is about, such as "Electricity used".
 #[must_use]
 pub fn label(lang: Lang, answer: ComputedAnswer) -> String {
-    Messages::of(lang).text(format!("answers-label-{}", key(answer)))
+    Messages::of(lang).text(match answer {
+        ComputedAnswer::Over18 => "answers-label-age-over-18",
+        ComputedAnswer::AgeBand => "answers-label-age-band",
+        ComputedAnswer::HomeArea => "answers-label-home-area",
+        ComputedAnswer::EnergyYearly => "answers-label-energy-yearly",
+        ComputedAnswer::NightShare => "answers-label-energy-night-share",
+        ComputedAnswer::SpendMonthly => "answers-label-spend-monthly",
+        ComputedAnswer::IncomeMonthly => "answers-label-income-monthly",
+    })
 }
 
 /// The label for a place where an answer stands among other things. It adds that the answer is not
@@ -49,16 +57,16 @@ pub fn value(lang: Lang, answer: ComputedAnswer, value: &Scalar) -> String {
 /// shown as it is.
 #[must_use]
 pub fn json_value(lang: Lang, answer: ComputedAnswer, value: &Json) -> String {
-    match sentence(lang, answer, value) {
-        Some(message) => Messages::of(lang).text(message),
-        None => plain(
-            &value
-                .as_str()
-                .map_or_else(|| value.to_string(), str::to_owned),
-        ),
+    if let Some(message) = sentence(lang, answer, value) {
+        return Messages::of(lang).text(message);
+    }
+    match value.as_str() {
+        Some(text) => plain(text),
+        None => plain(&value.to_string()),
     }
 }
 
+/// The message for a value, or `None` if this answer can't have such a value.
 fn sentence(lang: Lang, answer: ComputedAnswer, value: &Json) -> Option<Message> {
     Some(match answer {
         ComputedAnswer::Over18 => Message::from(if value.as_bool()? {
@@ -66,15 +74,7 @@ fn sentence(lang: Lang, answer: ComputedAnswer, value: &Json) -> Option<Message>
         } else {
             "answers-minor"
         }),
-        ComputedAnswer::AgeBand => {
-            let lower = value.as_u64()?;
-            let bands = AGE_BANDS.map(|band| u64::from(band.unsigned_abs()));
-            match bands.get(bands.iter().position(|band| *band == lower)? + 1) {
-                _ if lower == 0 => "answers-minor".into(),
-                Some(next) => msg!("answers-band", number = lower, last = next - 1),
-                None => msg!("answers-band-last", number = lower),
-            }
-        }
+        ComputedAnswer::AgeBand => age_band_message(value.as_u64()?)?,
         ComputedAnswer::HomeArea => {
             let area = Area::parse(value.as_str()?)?;
             let (country, start) = area.as_str().split_once('-')?;
@@ -93,32 +93,42 @@ fn sentence(lang: Lang, answer: ComputedAnswer, value: &Json) -> Option<Message>
             percent => msg!("answers-night", number = percent),
         },
         ComputedAnswer::SpendMonthly | ComputedAnswer::IncomeMonthly => {
-            let (amount, currency) = value
-                .as_str()?
-                .split_once(' ')
-                .filter(|(_, currency)| currency.len() == 3)?;
-            let (id, amount) = match amount.parse::<u64>().ok()? {
-                0 => (
-                    "answers-monthly-least",
-                    if answer == ComputedAnswer::SpendMonthly {
-                        125
-                    } else {
-                        250
-                    },
-                ),
-                amount if amount == MONTHLY_MAX.unsigned_abs() => ("answers-monthly-most", amount),
-                amount => ("answers-monthly", amount),
-            };
-
-            let currency = if currency == NO_CURRENCY {
-                ""
-            } else {
-                currency
-            };
-            let [before, after] = around(lang, currency);
-            msg!(id, number = amount, currency, before, after)
+            monthly_amount_message(lang, answer, value.as_str()?)?
         }
     })
+}
+
+/// The message for the band of ages that begins at `lower`.
+fn age_band_message(lower: u64) -> Option<Message> {
+    let bands = AGE_BANDS.map(|band| u64::from(band.unsigned_abs()));
+    let index = bands.iter().position(|band| *band == lower)?;
+    Some(match bands.get(index + 1) {
+        _ if lower == 0 => "answers-minor".into(),
+        Some(next) => msg!("answers-band", number = lower, last = next - 1),
+        None => msg!("answers-band-last", number = lower),
+    })
+}
+
+/// The message for what is spent or earned in a month, which is written as `1500 EUR`.
+fn monthly_amount_message(lang: Lang, answer: ComputedAnswer, text: &str) -> Option<Message> {
+    let (amount, currency) = text.split_once(' ')?;
+    if currency.len() != 3 {
+        return None;
+    }
+
+    let (id, amount) = match amount.parse::<u64>().ok()? {
+        0 if answer == ComputedAnswer::SpendMonthly => ("answers-monthly-least", 125),
+        0 => ("answers-monthly-least", 250),
+        amount if amount == MONTHLY_MAX.unsigned_abs() => ("answers-monthly-most", amount),
+        amount => ("answers-monthly", amount),
+    };
+    let currency = if currency == NO_CURRENCY {
+        ""
+    } else {
+        currency
+    };
+    let [before, after] = around(lang, currency);
+    Some(msg!(id, number = amount, currency, before, after))
 }
 
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! What is said to assistants, and about setting them up.
+//! The texts for assistants, and for setting them up.
 
 pub mod denied;
 pub mod setup;

@@ -11,14 +11,17 @@ use crate::{Lang, Messages};
 #[must_use]
 pub fn subjects(lang: Lang, line: &AuditJson) -> Option<Vec<String>> {
     let messages = Messages::of(lang);
-    let name = |subject: &String| match subject.split_once('/') {
+    let describe = |subject: &String| match subject.split_once('/') {
         Some((allod_api::INVOICE_KIND, number)) => messages.text(msg!("audit-invoice", number)),
         _ => messages
             .find(&format!("audit-operation-{}", subject.replace('_', "-")))
             .unwrap_or_else(|| subject.clone()),
     };
+
     match line.deed.known()? {
-        Deed::Gave | Deed::Changed | Deed::Refused => Some(line.paths.iter().map(name).collect()),
+        Deed::Gave | Deed::Changed | Deed::Refused => {
+            Some(line.paths.iter().map(describe).collect())
+        }
         _ => None,
     }
 }

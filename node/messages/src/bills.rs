@@ -6,7 +6,7 @@ use allod_api::{
     ACCOUNT_SEPARATOR, BillState, BillWarning, DOCUMENT_CATEGORIES, DOCUMENT_FIELDS, DocumentJson,
     PaperJson, SettlingPaymentJson, Subtype, Url, is_shared_sender,
 };
-use allod_core::finance::days_between;
+use allod_finance::days_between;
 use allod_protocol::model::value::Type;
 use itertools::Itertools;
 use jiff::civil::Date;

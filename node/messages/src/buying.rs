@@ -61,13 +61,15 @@ pub fn estimates<'o>(offers: impl IntoIterator<Item = &'o ComparedJson>) -> Vec<
 
 /// The messages that say whether later changes to these values leave too.
 pub fn later_changes(values: &[FieldJson]) -> impl Iterator<Item = &'static str> {
-    let kinds = [("wishes-lends-changes", false), ("wishes-lends-once", true)].into_iter();
-    let has = |is_computed| {
-        values
-            .iter()
-            .any(|field| ComputedAnswer::parse(&field.path).is_some() == is_computed)
-    };
-    kinds.filter_map(move |(id, is_computed)| has(is_computed).then_some(id))
+    let is_computed = |field: &FieldJson| ComputedAnswer::parse(&field.path).is_some();
+    let mut ids = Vec::new();
+    if !values.iter().all(is_computed) {
+        ids.push("wishes-lends-changes");
+    }
+    if values.iter().any(is_computed) {
+        ids.push("wishes-lends-once");
+    }
+    ids.into_iter()
 }
 
 /// Adds the zone to hours that are not in the user's time zone.

@@ -1,21 +1,17 @@
 //! Describes corrections for the page and the terminal.
 
-use allod_api::{CorrectionJson, CorrectionKind, OWN, Text, Who};
+use allod_api::{CorrectionJson, CorrectionKind, OWN, Text, Who, Word};
 
 use crate::{Message, locale::Locale};
 
 /// The name of a category as a person chooses it.
 pub fn category_name(locale: &Locale, category: &str) -> String {
-    let id = if category == OWN {
-        "corrections-own".to_owned()
-    } else {
-        format!("insights-group-{category}")
-    };
-    locale.text(if locale.has(&id) {
-        &id
-    } else {
-        "corrections-choose"
-    })
+    if category == OWN {
+        return locale.text("corrections-own");
+    }
+    locale
+        .find(&format!("insights-group-{category}"))
+        .unwrap_or_else(|| locale.text("corrections-choose"))
 }
 
 /// Says what a correction does.
@@ -32,25 +28,43 @@ pub fn sentence(locale: &Locale, correction: &CorrectionJson) -> Message {
     };
 
     msg!(
-        format!("corrections-did-{}", correction.what),
+        message_id(&correction.what),
         name,
         named = u64::from(!name.is_empty()),
         value = &value
     )
 }
 
+fn message_id(kind: &Word<CorrectionKind>) -> String {
+    let id = match kind.known() {
+        Some(CorrectionKind::Merge) => "corrections-did-merge",
+        Some(CorrectionKind::Rename) => "corrections-did-rename",
+        Some(CorrectionKind::Category) => "corrections-did-category",
+        Some(CorrectionKind::Own) => "corrections-did-own",
+        Some(CorrectionKind::Payment) => "corrections-did-payment",
+        Some(CorrectionKind::Contract) => "corrections-did-contract",
+        Some(CorrectionKind::NoContract) => "corrections-did-no_contract",
+        Some(CorrectionKind::NoContractAt) => "corrections-did-no_contract_at",
+        Some(CorrectionKind::NoCompany) => "corrections-did-no_company",
+        Some(CorrectionKind::Leave) => "corrections-did-leave",
+        // A newer node's word has no message here, and is shown as this id.
+        None => return format!("corrections-did-{kind}"),
+    };
+    id.to_owned()
+}
+
 /// Returns the effects of a merge. `who` is from the answer to a dry run.
 pub fn consequences(who: &Who) -> Vec<Message> {
     let name = &who.company;
-    let mut all = vec![msg!("companies-merge-counts", name)];
+    let mut messages = vec![msg!("companies-merge-counts", name)];
     match (&who.peer, who.destination()) {
-        (Some(peer), _) => all.push(msg!("companies-merge-requests", name, peer)),
-        (None, Some(to)) if !who.guessed => all.push(msg!(
+        (Some(peer), _) => messages.push(msg!("companies-merge-requests", name, peer)),
+        (None, Some(to)) if !who.guessed => messages.push(msg!(
             "companies-merge-letters",
             name,
             to = to.replace('\n', ", ")
         )),
         (None, _) => {}
     }
-    all
+    messages
 }

@@ -7,14 +7,17 @@ const SIGNS: [(&str, &str); 3] = [("EUR", "€"), ("GBP", "£"), ("USD", "$")];
 /// The texts before and after an amount's digits. Both are empty for an empty currency.
 #[must_use]
 pub fn around(lang: Lang, currency: &str) -> [String; 2] {
-    match SIGNS
+    if currency.is_empty() {
+        return Default::default();
+    }
+
+    let sign = SIGNS
         .into_iter()
-        .find(|(code, sign)| [*code, *sign].contains(&currency))
-        .map(|(_, sign)| sign)
-    {
+        .find(|(code, sign)| currency == *code || currency == *sign)
+        .map(|(_, sign)| sign);
+    match sign {
         Some(sign) if lang == Lang::English => [sign.to_owned(), String::new()],
-        _ if currency.is_empty() => Default::default(),
-        sign => [
+        _ => [
             String::new(),
             format!("\u{a0}{}", plain(sign.unwrap_or(currency))),
         ],

@@ -1,6 +1,6 @@
 //! The words for a customer, for what they lend and for what they did.
 
-use allod_api::{CustomerDeed, CustomerNameJson, DeedJson, ListedCustomerJson, Time};
+use allod_api::{CustomerDeed, CustomerNameJson, DeedJson, ListedCustomerJson, Time, Word};
 use maud::{Markup, html};
 
 use crate::{
@@ -19,16 +19,15 @@ pub fn name(locale: &Locale, who: &CustomerNameJson) -> Markup {
 }
 
 /// The name that the company's own record has for a customer, unless it has none.
-pub fn recorded_name(one: &ListedCustomerJson) -> Option<String> {
-    let name = one
-        .contact
-        .as_ref()
-        .map(|contact| name_in(&contact.fields))
-        .filter(|name| !name.is_empty());
-    name.map(|name| things::shortened(&crate::plain(&name)))
+pub fn recorded_name(customer: &ListedCustomerJson) -> Option<String> {
+    let name = name_in(&customer.contact.as_ref()?.fields);
+    if name.is_empty() {
+        return None;
+    }
+    Some(things::shortened(&crate::plain(&name)))
 }
 
-/// What these selectors are called, with an address as one thing.
+/// What these selectors are called. The lines of an address have one label together.
 pub fn labels(locale: &Locale, selectors: &[String]) -> Vec<String> {
     things::of_selectors(locale, selectors)
         .into_iter()
@@ -36,6 +35,7 @@ pub fn labels(locale: &Locale, selectors: &[String]) -> Vec<String> {
         .collect()
 }
 
+/// The name of a purpose, or its term if the catalogue has none.
 pub fn purpose_name(locale: &Locale, purpose: &str) -> String {
     locale
         .find(&format!("purpose-{purpose}"))
@@ -43,23 +43,38 @@ pub fn purpose_name(locale: &Locale, purpose: &str) -> String {
 }
 
 /// What a customer did, as the rest of a sentence: "took back their address".
-pub fn deed(locale: &Locale, did: &DeedJson) -> Markup {
+pub fn deed(locale: &Locale, activity: &DeedJson) -> Markup {
     const STREET_OR_TOWN: [&str; 3] = ["street", "postcode", "city"];
-    let is_place = |selector: &String| {
-        things::is_mine(selector) && STREET_OR_TOWN.contains(&things::parts(selector).2)
+    let is_street_or_town = |selector: &String| {
+        let (_, _, field) = things::parts(selector);
+        things::is_mine(selector) && STREET_OR_TOWN.contains(&field)
     };
-    if did.deed == CustomerDeed::Changed && did.selectors.iter().all(is_place) {
+    if activity.deed == CustomerDeed::Changed && activity.selectors.iter().all(is_street_or_town) {
         return locale.say("customers-did-moved");
     }
 
-    let lower = |label: &String| bdi(&things::in_sentence(label));
-    let things = locale.some_of(&Vec::from_iter(
-        labels(locale, &did.selectors).iter().map(lower),
-    ));
+    let names: Vec<Markup> = labels(locale, &activity.selectors)
+        .iter()
+        .map(|label| bdi(&things::in_sentence(label)))
+        .collect();
     locale.say(msg!(
-        format!("customers-did-{}", did.deed.as_str().replace('_', "-")),
-        things
+        deed_id(&activity.deed),
+        things = locale.some_of(&names)
     ))
+}
+
+fn deed_id(deed: &Word<CustomerDeed>) -> String {
+    let id = match deed {
+        Word::Known(CustomerDeed::Joined) => "customers-did-joined",
+        Word::Known(CustomerDeed::Lent) => "customers-did-lent",
+        Word::Known(CustomerDeed::Changed) => "customers-did-changed",
+        Word::Known(CustomerDeed::Removed) => "customers-did-removed",
+        Word::Known(CustomerDeed::TookBack) => "customers-did-took-back",
+        Word::Known(CustomerDeed::Left) => "customers-did-left",
+        // A newer node's word has no message here, and is shown as this id.
+        Word::Unknown(word) => return format!("customers-did-{}", word.replace('_', "-")),
+    };
+    id.to_owned()
 }
 
 /// When a customer did something.

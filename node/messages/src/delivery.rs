@@ -1,4 +1,4 @@
-//! Chooses the sentence that says how far a loan, a change or a revocation has come, for every
+//! Chooses the sentence that says how far a grant, a change or a revocation has come, for every
 //! interface.
 //!
 //! Each begins with one of four statuses: not sent yet, waiting at the market, delivered or
@@ -35,7 +35,7 @@ impl Progress {
         }
     }
 
-    /// The revocations that a peer has not heard of.
+    /// The progress of the revocations that a peer has not received.
     #[must_use]
     pub fn of_untold(untold: &UntoldJson) -> Self {
         let because = if untold.paused {
@@ -53,15 +53,15 @@ impl Progress {
         }
     }
 
-    /// The active loan that has come least far, if any of these is not delivered.
+    /// The progress of the active grant that has come least far, if any of these is not delivered.
     #[must_use]
     pub fn of_loans<'g>(grants: impl IntoIterator<Item = &'g GrantJson>) -> Option<Self> {
         // While a purge is awaited, a grant's status is that of its end.
         let active = grants
             .into_iter()
             .filter(|grant| grant.state == GrantState::Active);
-        let loans = active.filter(|grant| grant.purge != Purge::Awaited);
-        let delivery = loans
+        let active = active.filter(|grant| grant.purge != Purge::Awaited);
+        let delivery = active
             .filter_map(|grant| grant.delivery.as_ref()?.known())
             .min()?;
         if delivery < Delivery::Delivered {
@@ -74,8 +74,8 @@ impl Progress {
         }
     }
 
-    /// The end of these grants of one peer, with that of the loans which this copy of the home does
-    /// not know.
+    /// The progress of the revocations of these grants of one peer, and of the grants that this
+    /// copy of the home does not know.
     #[must_use]
     pub fn of_ends(grants: &[GrantJson], peer: &PeerJson) -> Self {
         let untold = peer.untold.as_ref();
@@ -88,11 +88,9 @@ impl Progress {
             .chain(unlisted)
             .min()
             .unwrap_or(Delivery::Delivered);
-        Self {
-            delivery,
-            because: untold.and_then(|untold| Self::of_untold(untold).because),
-        }
-        .with(peer)
+
+        let because = untold.and_then(|untold| Self::of_untold(untold).because);
+        Self { delivery, because }.with(peer)
     }
 
     /// Adds what the peer's present state says about the cause.
@@ -195,13 +193,14 @@ pub fn on_device(loan: &DeviceLoanJson) -> Option<&'static str> {
     }
 }
 
+/// How far the end of this grant has come.
 fn end_of(grant: &GrantJson) -> Delivery {
+    let has_no_copy =
+        grant.unconfirmed.is(Unconfirmed::Lost) || (grant.purge == Purge::None && !grant.is_gift());
     if grant.purge == Purge::Confirmed {
         Delivery::Confirmed
-    } else if grant.unconfirmed.is(Unconfirmed::Lost)
-        || grant.purge == Purge::None && !grant.is_gift()
-    {
-        // The holder has no copy to be told about.
+    } else if has_no_copy {
+        // There is nothing to notify the holder of.
         Delivery::Delivered
     } else {
         known(grant.delivery.as_ref())

@@ -5,27 +5,22 @@ use allod_core::doctor::Check;
 
 use crate::{Message, failure};
 
+/// The JSON of these checks, with their texts in English.
 pub fn report(checks: impl IntoIterator<Item = Check>) -> DoctorJson {
-    let json = |Check {
-                    name,
-                    ok,
-                    id,
-                    facts,
-                }| {
-        let (facts, (detail, attempt)) = (
-            failure::facts(&facts),
-            crate::english(Message::new(id, facts.into())),
-        );
-        CheckJson {
-            name: name.into(),
-            ok,
-            detail,
-            r#try: (!ok).then_some(attempt),
-            id: id.into(),
-            facts,
-        }
-    };
     DoctorJson {
-        checks: checks.into_iter().map(json).collect(),
+        checks: checks.into_iter().map(check_json).collect(),
+    }
+}
+
+fn check_json(check: Check) -> CheckJson {
+    let facts = failure::facts(&check.facts);
+    let (detail, advice) = crate::english(Message::new(check.id, check.facts.into()));
+    CheckJson {
+        name: check.name.into(),
+        ok: check.ok,
+        detail,
+        r#try: if check.ok { None } else { Some(advice) },
+        id: check.id.into(),
+        facts,
     }
 }

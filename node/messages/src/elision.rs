@@ -41,19 +41,20 @@ pub(crate) fn mark(text: Cow<'_, str>) -> Cow<'_, str> {
 /// Decides each marked place of a finished sentence.
 pub(crate) fn apply(sentence: &str) -> String {
     let mut pieces = sentence.split(MARK);
-    let mut written = pieces.next().unwrap_or_default().to_owned();
+    let mut result = pieces.next().unwrap_or_default().to_owned();
     for piece in pieces {
         if begins_with_vowel(after_tags(piece)) {
-            written.pop();
-            written.push('’');
+            result.pop();
+            result.push('’');
         } else {
-            written.push(' ');
+            result.push(' ');
         }
-        written.push_str(piece);
+        result.push_str(piece);
     }
-    written
+    result
 }
 
+/// The text without the HTML tags at its start.
 fn after_tags(mut text: &str) -> &str {
     while let Some((_, rest)) = text.strip_prefix('<').and_then(|tag| tag.split_once('>')) {
         text = rest;
@@ -70,8 +71,8 @@ fn begins_with_vowel(text: &str) -> bool {
     };
 
     // A path or an id stands apart, so that it can be copied.
-    let is_code =
-        word.contains('/') || word.get(1..2) == Some("-") && word.contains(char::is_numeric);
+    let is_id = word.get(1..2) == Some("-") && word.contains(char::is_numeric);
+    let is_code = word.contains('/') || is_id;
     let is_vowel = word.starts_with(['a', 'e', 'i', 'o', 'u', 'œ']) && !is_among(&LIKE_CONSONANTS);
     !is_code && (is_vowel || is_among(&LIKE_VOWELS))
 }

@@ -12,23 +12,20 @@ use crate::Message;
 /// The JSON of a failure. A pairing that ended has the same as its `error`.
 #[must_use]
 pub fn error_json(failure: &Failure) -> ErrorJson {
-    let (message, attempt) = crate::english(Message::new(failure.id, failure.facts.clone().into()));
-    let facts = facts(&failure.facts);
-    let table = failure.table.clone();
-    let code = failure.code.into();
-    let id = failure.id.to_owned();
+    let (message, advice) = crate::english(Message::new(failure.id, failure.facts.clone().into()));
     ErrorJson {
         error: ErrorBody {
-            code,
+            code: failure.code.into(),
             message,
-            r#try: attempt,
-            id,
-            facts,
-            table,
+            r#try: advice,
+            id: failure.id.to_owned(),
+            facts: facts(&failure.facts),
+            table: failure.table.clone(),
         },
     }
 }
 
+/// The facts of a message as a JSON object. A time is written in RFC 3339.
 pub fn facts(facts: &[(&str, Fact)]) -> Map<String, Value> {
     let json = |fact: &Fact| match fact {
         Fact::Text(text) => Value::from(text.as_str()),

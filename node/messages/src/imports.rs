@@ -84,11 +84,11 @@ pub fn is_readings(map: &TableMap) -> bool {
 
 /// The column that answers a topic now.
 fn column_of(table: &Understood, map: &TableMap, topic: Topic) -> Option<usize> {
-    let of = |field: &str| table.index(map.column(field)?);
+    let index_of = |field: &str| table.index(map.column(field)?);
     match topic {
-        Topic::Amount => of("amount").or_else(|| of("debit")),
-        Topic::Counterparty => of("counterparty").or_else(|| of("description")),
-        other => of(&other.key()),
+        Topic::Amount => index_of("amount").or_else(|| index_of("debit")),
+        Topic::Counterparty => index_of("counterparty").or_else(|| index_of("description")),
+        other => index_of(&other.key()),
     }
 }
 
@@ -103,134 +103,188 @@ pub fn column_name(index: usize, column: &ColumnSample, lang: Lang) -> String {
 /// Returns all questions that apply to the table as it is read now.
 pub fn questions(table: &Understood, lang: Lang) -> Vec<Question> {
     let map = map_of(table);
-    let messages = Messages::of(lang);
-    let question = |topic: Topic| {
-        let (options, chosen) = match topic {
-            Topic::Out => {
-                let values = &table.columns[column_of(table, &map, Topic::Direction)?].values;
-                (
-                    values
-                        .iter()
-                        .map(|value| (value.clone(), plain(value)))
-                        .collect(),
-                    map.out.clone()?,
-                )
-            }
-            _ if topic.words().is_empty() => columns(table, &map, topic, lang)?,
-            _ => {
-                let labels = messages.text(format!("table-answers-{}", topic.key()));
-                let options = topic.words().iter().zip(labels.lines());
-                (
-                    options
-                        .map(|(word, label)| ((*word).to_owned(), label.to_owned()))
-                        .collect(),
-                    vec![map.word(topic)?],
-                )
-            }
+    let mut questions = Vec::new();
+    for topic in Topic::iter() {
+        let Some(choices) = choices_for(table, &map, topic, lang) else {
+            continue;
         };
-
-        let about = if is_readings(&map) && topic.words().is_empty() {
-            "table-ask-reading"
-        } else {
-            "table-ask"
-        };
-        Some(Question {
-            topic,
-            text: messages.text(format!("{about}-{}", topic.key())),
-            options,
-            chosen,
-        })
-    };
-
-    Topic::iter()
-        .filter_map(question)
-        .filter(|question| !question.options.is_empty())
-        .collect()
+        if !choices.options.is_empty() {
+            questions.push(Question {
+                topic,
+                text: Messages::of(lang).text(question_id(topic, &map)),
+                options: choices.options,
+                chosen: choices.chosen,
+            });
+        }
+    }
+    questions
 }
 
-type Answers = (Vec<(String, String)>, Vec<String>);
+/// The id of the question about a topic.
+fn question_id(topic: Topic, map: &TableMap) -> &'static str {
+    let is_meter = is_readings(map);
+    match topic {
+        Topic::Date if is_meter => "table-ask-reading-date",
+        Topic::Amount if is_meter => "table-ask-reading-amount",
+        Topic::Direction if is_meter => "table-ask-reading-direction",
+        Topic::Out if is_meter => "table-ask-reading-out",
+        Topic::Kind => "table-ask-kind",
+        Topic::Date => "table-ask-date",
+        Topic::Days => "table-ask-days",
+        Topic::Counterparty => "table-ask-counterparty",
+        Topic::Amount => "table-ask-amount",
+        Topic::Credit => "table-ask-credit",
+        Topic::Direction => "table-ask-direction",
+        Topic::Out => "table-ask-out",
+        Topic::Signs => "table-ask-signs",
+        Topic::Credits => "table-ask-credits",
+        Topic::Decimal => "table-ask-decimal",
+        Topic::Unit => "table-ask-unit",
+        Topic::Fee => "table-ask-fee",
+        Topic::Currency => "table-ask-currency",
+        Topic::Supply => "table-ask-supply",
+        Topic::Values => "table-ask-values",
+        Topic::Measure => "table-ask-measure",
+    }
+}
 
-/// The columns that could answer a topic, if there is a choice.
-fn columns(table: &Understood, map: &TableMap, topic: Topic, lang: Lang) -> Option<Answers> {
+/// The possible answers to a question and the present ones, as in [`Question`].
+struct Choices {
+    options: Vec<(String, String)>,
+    chosen: Vec<String>,
+}
+
+/// The choices for a topic, or `None` if it does not apply to the table as it is read now.
+fn choices_for(table: &Understood, map: &TableMap, topic: Topic, lang: Lang) -> Option<Choices> {
+    let labels_id = match topic {
+        Topic::Out => return direction_choices(table, map),
+        Topic::Date
+        | Topic::Counterparty
+        | Topic::Amount
+        | Topic::Credit
+        | Topic::Direction
+        | Topic::Currency => {
+            return column_choices(table, map, topic, lang);
+        }
+        Topic::Kind => "table-answers-kind",
+        Topic::Days => "table-answers-days",
+        Topic::Signs => "table-answers-signs",
+        Topic::Credits => "table-answers-credits",
+        Topic::Decimal => "table-answers-decimal",
+        Topic::Unit => "table-answers-unit",
+        Topic::Fee => "table-answers-fee",
+        Topic::Supply => "table-answers-supply",
+        Topic::Values => "table-answers-values",
+        Topic::Measure => "table-answers-measure",
+    };
+
+    // The message has one line for each of the topic's words.
+    let labels = Messages::of(lang).text(labels_id);
+    let options = topic.words().iter().zip(labels.lines());
+    Some(Choices {
+        options: options
+            .map(|(word, label)| ((*word).to_owned(), label.to_owned()))
+            .collect(),
+        chosen: vec![map.word(topic)?],
+    })
+}
+
+/// The values of the direction column, of which those are chosen that mean money going out.
+fn direction_choices(table: &Understood, map: &TableMap) -> Option<Choices> {
+    let index = column_of(table, map, Topic::Direction)?;
+    let values = table.columns[index].values.iter();
+    Some(Choices {
+        options: values.map(|value| (value.clone(), plain(value))).collect(),
+        chosen: map.out.clone()?,
+    })
+}
+
+/// The columns that could answer a topic, if there is a choice. They are numbered from 1.
+fn column_choices(table: &Understood, map: &TableMap, topic: Topic, lang: Lang) -> Option<Choices> {
+    let is_asked_of_readings = [Topic::Date, Topic::Amount, Topic::Direction].contains(&topic);
+    let is_asked = is_payments(map) || (is_readings(map) && is_asked_of_readings);
+    if !is_asked {
+        return None;
+    }
+
     let chosen = column_of(table, map, topic);
-    let amount = column_of(table, map, Topic::Amount);
-    let any = |holds: Holds| {
-        table
-            .columns
-            .iter()
-            .any(|column| column.holds == holds.as_str())
-    };
-    let fits = |index: usize, column: &ColumnSample| match (topic, Holds::parse(&column.holds)) {
-        _ if chosen == Some(index) => true,
-        (Topic::Credit | Topic::Direction, _) if amount == Some(index) => false,
-        (Topic::Date, holds) => {
-            holds == Some(Holds::Days) || !any(Holds::Days) && holds != Some(Holds::Nothing)
+    let mut options = Vec::new();
+    for (index, column) in table.columns.iter().enumerate() {
+        if chosen == Some(index) || could_answer(table, map, topic, index) {
+            options.push(((index + 1).to_string(), column_label(index, column, lang)));
         }
-        (Topic::Amount, Some(Holds::Nothing)) => false,
-        (Topic::Amount | Topic::Credit, holds) => {
-            holds == Some(Holds::Numbers) || !any(Holds::Numbers)
-        }
-        (Topic::Direction, holds) => {
-            !column.values.is_empty()
-                && holds != Some(Holds::Days)
-                && holds != Some(Holds::Currencies)
-                && (holds != Some(Holds::Numbers) || column.values.len() <= 2)
-                && !map.has_column("credit")
-        }
-        (Topic::Currency, holds) => holds == Some(Holds::Currencies),
-        (_, holds) => holds == Some(Holds::Text),
-    };
-
-    let label = |index: usize, column: &ColumnSample| {
-        let example = column.cells.iter().min_by_key(|cell| {
-            (
-                cell.is_empty(),
-                cell.trim_matches(['0', '.', ',']).is_empty(),
-            )
-        });
-        let example = example.filter(|cell| !cell.is_empty());
-        let example = example.map(|cell| {
-            format!(
-                " ({})",
-                plain(cell).chars().take(EXAMPLE_MAX).collect::<String>()
-            )
-        });
-        column_name(index, column, lang) + &example.unwrap_or_default()
-    };
-
-    let all = table
-        .columns
-        .iter()
-        .enumerate()
-        .filter(|(index, column)| fits(*index, column));
-    let mut options: Vec<_> = all
-        .map(|(index, column)| ((index + 1).to_string(), label(index, column)))
-        .collect();
-    let is_asked = is_payments(map)
-        || is_readings(map) && [Topic::Date, Topic::Amount, Topic::Direction].contains(&topic);
-    if !is_asked || options.len() < if topic == Topic::Currency { 2 } else { 1 } {
+    }
+    let options_min = if topic == Topic::Currency { 2 } else { 1 };
+    if options.len() < options_min {
         return None;
     }
 
     if !matches!(topic, Topic::Date | Topic::Amount) {
-        options.insert(
-            0,
-            (NONE.to_owned(), Messages::of(lang).text("table-no-column")),
-        );
+        let label = Messages::of(lang).text("table-no-column");
+        options.insert(0, (NONE.to_owned(), label));
     }
-
-    Some((
+    Some(Choices {
         options,
-        vec![chosen.map_or(0, |index| index + 1).to_string()],
-    ))
+        chosen: vec![chosen.map_or(0, |index| index + 1).to_string()],
+    })
+}
+
+/// Whether the cells of the column at `index` fit a topic. If no column holds days or numbers,
+/// others may stand in.
+fn could_answer(table: &Understood, map: &TableMap, topic: Topic, index: usize) -> bool {
+    let column = &table.columns[index];
+    let holds = |content: Holds| Holds::parse(&column.holds) == Some(content);
+    let no_column_holds = |content: Holds| {
+        table
+            .columns
+            .iter()
+            .all(|other| other.holds != content.as_str())
+    };
+    let is_amount = column_of(table, map, Topic::Amount) == Some(index);
+
+    match topic {
+        Topic::Credit | Topic::Direction if is_amount => false,
+        Topic::Date => {
+            holds(Holds::Days) || (no_column_holds(Holds::Days) && !holds(Holds::Nothing))
+        }
+        Topic::Amount if holds(Holds::Nothing) => false,
+        Topic::Amount | Topic::Credit => holds(Holds::Numbers) || no_column_holds(Holds::Numbers),
+        Topic::Direction => {
+            !column.values.is_empty()
+                && !holds(Holds::Days)
+                && !holds(Holds::Currencies)
+                && (!holds(Holds::Numbers) || column.values.len() <= 2)
+                && !map.has_column("credit")
+        }
+        Topic::Currency => holds(Holds::Currencies),
+        _ => holds(Holds::Text),
+    }
+}
+
+/// A column's name with one of its cells, preferably one that is not zero.
+fn column_label(index: usize, column: &ColumnSample, lang: Lang) -> String {
+    let name = column_name(index, column, lang);
+    let is_zero = |cell: &&String| cell.trim_matches(['0', '.', ',']).is_empty();
+    let example = column
+        .cells
+        .iter()
+        .filter(|cell| !cell.is_empty())
+        .min_by_key(is_zero);
+    match example {
+        Some(cell) => {
+            let example: String = plain(cell).chars().take(EXAMPLE_MAX).collect();
+            format!("{name} ({example})")
+        }
+        None => name,
+    }
 }
 
 /// Writes an answer into the map, and clears what depended on the previous answer so that it is
 /// detected again.
 pub fn answer(table: &Understood, map: &mut TableMap, topic: Topic, answers: &[&str]) {
     let first = answers.first().copied().unwrap_or_default();
-    let shown = map_of(table);
-    let is_same = |topic| column_of(table, map, topic) == column_of(table, &shown, topic);
+    let shown_map = map_of(table);
+    let is_unchanged = |topic| column_of(table, map, topic) == column_of(table, &shown_map, topic);
     match topic {
         Topic::Kind if map.word(topic).as_deref() != Some(first) => {
             *map = TableMap {
@@ -240,7 +294,7 @@ pub fn answer(table: &Understood, map: &mut TableMap, topic: Topic, answers: &[&
             };
             map.set_word(topic, first);
         }
-        Topic::Out if is_same(Topic::Direction) => {
+        Topic::Out if is_unchanged(Topic::Direction) => {
             let Some(index) = column_of(table, map, Topic::Direction) else {
                 return;
             };
@@ -258,33 +312,36 @@ pub fn answer(table: &Understood, map: &mut TableMap, topic: Topic, answers: &[&
         {
             map.signs = None
         }
-        _ if topic.words().is_empty() => answer_column(
-            table,
-            map,
-            topic,
-            first
-                .parse::<usize>()
-                .ok()
-                .and_then(|position| position.checked_sub(1)),
-        ),
+        _ if topic.words().is_empty() => {
+            // Positions count from 1, and 0 names no column.
+            let position = first.parse::<usize>().ok();
+            let index = position.and_then(|position| position.checked_sub(1));
+            answer_column(table, map, topic, index);
+        }
         _ => map.set_word(topic, first),
     }
 }
 
+/// Makes the column at `index`, or none, the one that answers a topic.
 fn answer_column(table: &Understood, map: &mut TableMap, topic: Topic, index: Option<usize>) {
     let amount = column_of(table, map, Topic::Amount);
     let index = index.filter(|index| topic == Topic::Amount || amount != Some(*index));
     let column = Some(index.map_or(Column::NONE, |index| table.name(index)));
-    if index == column_of(table, map, topic) && column_of(table, map, topic).is_some() {
+    let is_unchanged = index == column_of(table, map, topic);
+    if is_unchanged && index.is_some() {
         return;
-    } else if is_readings(map) {
+    }
+
+    if is_readings(map) {
         map.values = None;
         if topic == Topic::Direction {
             map.out = None;
             map.r#in = None;
         }
-        return map.set_column(&topic.key(), column);
-    } else if index == column_of(table, map, topic) || !is_payments(map) {
+        map.set_column(&topic.key(), column);
+        return;
+    }
+    if is_unchanged || !is_payments(map) {
         return;
     }
 
@@ -302,30 +359,12 @@ fn answer_column(table: &Understood, map: &mut TableMap, topic: Topic, index: Op
     }
 
     match topic {
-        Topic::Amount | Topic::Credit => {
-            let (out, into) = if topic == Topic::Amount {
-                (index, column_of(table, map, Topic::Credit))
-            } else {
-                (amount, index)
-            };
-            let into = into.filter(|into| out != Some(*into));
-            let [out, into] = [out, into].map(|index| index.map(|index| table.name(index)));
-            let (single, debit) = if into.is_some() {
-                (None, out)
-            } else {
-                (out, None)
-            };
-            if into.is_some() {
-                map.set_column("direction", None);
-            }
-
-            map.set_column("amount", single);
-            map.set_column("debit", debit);
-            map.set_column("credit", into.or(Some(Column::NONE)));
-            if topic == Topic::Amount {
-                map.set_column("currency", None);
-            }
+        Topic::Amount => {
+            let credit = column_of(table, map, Topic::Credit);
+            set_money_columns(table, map, index, credit);
+            map.set_column("currency", None);
         }
+        Topic::Credit => set_money_columns(table, map, amount, index),
         Topic::Direction if map.has_column("credit") => {}
         Topic::Counterparty => {
             if index.is_none() || map.column("description") == column.as_ref() {
@@ -337,66 +376,95 @@ fn answer_column(table: &Understood, map: &mut TableMap, topic: Topic, index: Op
     }
 }
 
+/// Names the columns with money. With a separate column of credits, the column `amount` holds the
+/// debits.
+fn set_money_columns(
+    table: &Understood,
+    map: &mut TableMap,
+    amount: Option<usize>,
+    credit: Option<usize>,
+) {
+    let amount_column = amount.map(|index| table.name(index));
+    match credit {
+        Some(credit) if amount != Some(credit) => {
+            map.set_column("direction", None);
+            map.set_column("amount", None);
+            map.set_column("debit", amount_column);
+            map.set_column("credit", Some(table.name(credit)));
+        }
+        _ => {
+            map.set_column("amount", amount_column);
+            map.set_column("debit", None);
+            map.set_column("credit", Some(Column::NONE));
+        }
+    }
+}
+
 /// A payment in words: `12 March 2026`, `Bakery`, `you paid €4.20`.
 pub fn in_words(payment: &Payment, lang: Lang) -> [String; 3] {
+    [
+        day_text(&payment.date, lang),
+        plain(&payment.payee),
+        amount_text(payment, lang),
+    ]
+}
+
+fn day_text(day: &str, lang: Lang) -> String {
+    match day.parse() {
+        Ok(day) => long_date(day, lang),
+        Err(_) => Messages::of(lang).text("table-no-day"),
+    }
+}
+
+/// Says how much was paid or received.
+fn amount_text(payment: &Payment, lang: Lang) -> String {
     let messages = Messages::of(lang);
-    let day = payment.date.parse().map_or_else(
-        |_| messages.text("table-no-day"),
-        |day| long_date(day, lang),
-    );
-    let what = Decimal::parse(&payment.amount).map_or_else(
-        || messages.text("table-no-amount"),
-        |amount| {
-            let size = payment.amount.trim_start_matches('-');
-            let written = size
-                .parse()
-                .map(|size| Locale::new(lang).money(size, &payment.currency));
-            let id = if amount.is_negative() {
-                "table-paid"
-            } else {
-                "table-received"
-            };
-            messages.text(msg!(id, amount = written.unwrap_or_else(|_| plain(size))))
-        },
-    );
-    [day, plain(&payment.payee), what]
+    let Some(signed) = Decimal::parse(&payment.amount) else {
+        return messages.text("table-no-amount");
+    };
+
+    let unsigned = payment.amount.trim_start_matches('-');
+    let amount = match unsigned.parse() {
+        Ok(number) => Locale::new(lang).money(number, &payment.currency),
+        Err(_) => plain(unsigned),
+    };
+    let id = if signed.is_negative() {
+        "table-paid"
+    } else {
+        "table-received"
+    };
+    messages.text(msg!(id, amount))
 }
 
 /// Each total of a meter's readings as a sentence.
 pub fn readings(table: &Understood, lang: Lang) -> Vec<String> {
-    let messages = Messages::of(lang);
-    let day = |day: &str| {
-        day.parse().map_or_else(
-            |_| messages.text("table-no-day"),
-            |day| long_date(day, lang),
-        )
-    };
-    let sentence = |sum: &ReadingSum| {
-        let what = messages.text(format!(
-            "insights-group-{}",
-            plain(&sum.group).replace('_', "-")
-        ));
-        let amount = format!(
-            "{}\u{a0}{}",
-            Locale::new(lang).amount(&sum.amount),
-            plain(&sum.unit)
-        );
-        let from = day(&sum.from);
-        let to = day(&sum.to);
-        let guesses = u64::from(sum.assumed);
-        let days = if from == to { 1_u64 } else { 2 };
+    table
+        .readings
+        .iter()
+        .map(|sum| reading_sentence(sum, lang))
+        .collect()
+}
 
-        messages.text(msg!(
-            "table-readings",
-            what,
-            amount,
-            from,
-            to,
-            days,
-            guesses
-        ))
-    };
-    table.readings.iter().map(sentence).collect()
+fn reading_sentence(sum: &ReadingSum, lang: Lang) -> String {
+    let messages = Messages::of(lang);
+    let group = plain(&sum.group).replace('_', "-");
+    let number = Locale::new(lang).amount(&sum.amount);
+    let from = day_text(&sum.from, lang);
+    let to = day_text(&sum.to, lang);
+    let days = if from == to { 1_u64 } else { 2 };
+
+    let what = messages.text(format!("insights-group-{group}"));
+    let amount = format!("{number}\u{a0}{}", plain(&sum.unit));
+    let guesses = u64::from(sum.assumed);
+    messages.text(msg!(
+        "table-readings",
+        what,
+        amount,
+        from,
+        to,
+        days,
+        guesses
+    ))
 }
 
 /// How many payments go each way, as a sentence.

@@ -5,7 +5,7 @@ pub mod found;
 pub mod period;
 
 use allod_api::ContractJson;
-use allod_core::finance::contracts::{Contract, Rhythm};
+use allod_finance::contracts::{Contract, Rhythm};
 use rust_decimal::Decimal;
 
 /// A contract without what only a home knows: its record, its label, its name and its cancellation.
@@ -41,6 +41,7 @@ pub fn contract_json(contract: &Contract) -> ContractJson {
     }
 }
 
+/// An amount as the API writes it, without trailing zeros.
 pub fn written(amount: Decimal) -> String {
     amount.normalize().to_string()
 }

@@ -27,7 +27,7 @@ pub fn missing(letter: &Letter) -> String {
 pub fn markup(letter: &Letter) -> Markup {
     let lines = |lines: &[String]| {
         html! {
-            @for (place, line) in lines.iter().enumerate() { @if place > 0 { br; } (plain(line)) }
+            @for (index, line) in lines.iter().enumerate() { @if index > 0 { br; } (plain(line)) }
         }
     };
     html! {
@@ -58,16 +58,19 @@ pub fn file(letter: &Letter, format: &str, enclosed: &[Letter]) -> Vec<u8> {
 
 /// A link that opens the letter, without its enclosures, in the person's mail program (RFC 6068).
 pub fn mailto(letter: &Letter) -> String {
-    let to = Url::new("").part(if is_email(&letter.email) {
-        &letter.email
+    let address = if is_email(&letter.email) {
+        letter.email.as_str()
     } else {
         ""
-    });
-    let link = Url::new(&format!("mailto:{}", to.as_str()[1..].replace("%40", "@")));
-    link.with("subject", &plain(&letter.subject))
-        .with("body", &letter.text().replace('\n', "\r\n"))
-        .as_str()
-        .to_owned()
+    };
+    // The address is escaped like a segment of a path, without the slash in front.
+    let segment = Url::new("").part(address);
+    let escaped = segment.as_str()[1..].replace("%40", "@");
+
+    let link = Url::new(&format!("mailto:{escaped}"))
+        .with("subject", &plain(&letter.subject))
+        .with("body", &letter.text().replace('\n', "\r\n"));
+    link.as_str().to_owned()
 }
 
 /// What a mail has that its draft lacks.
@@ -86,33 +89,33 @@ pub fn mail(letter: &Letter, enclosed: &[Letter], sending: Sending<'_>) -> Vec<u
 /// A reply in its thread, with these names and contents as its files. Without `sending` it is a
 /// draft.
 pub fn reply(
-    shown: &ReplyPreviewJson,
+    preview: &ReplyPreviewJson,
     files: &[(String, Vec<u8>)],
     sending: Option<Sending<'_>>,
 ) -> Vec<u8> {
-    let mut mail = head(&shown.letter, sending);
-    let thread = Vec::from_iter(
-        shown
-            .thread
-            .iter()
-            .map(|id| plain(id).replace(['<', '>'], "")),
-    );
+    let mut mail = head(&preview.letter, sending);
+    let thread: Vec<String> = preview
+        .thread
+        .iter()
+        .map(|id| plain(id).replace(['<', '>'], ""))
+        .collect();
     if let Some(answered) = thread.last().cloned() {
         mail = mail.in_reply_to(answered).references(thread);
     }
 
     for (name, bytes) in files {
-        let media = match name.rsplit('.').next() {
+        let media_type = match name.rsplit('.').next() {
             Some("pdf") => "application/pdf",
             Some("jpg" | "jpeg") => "image/jpeg",
             Some("png") => "image/png",
             _ => "application/octet-stream",
         };
-        mail = mail.attachment(media, name.as_str(), bytes.as_slice());
+        mail = mail.attachment(media_type, name.as_str(), bytes.as_slice());
     }
-    message(&shown.letter, mail, &[])
+    message(&preview.letter, mail, &[])
 }
 
+/// A mail with the headers of one that is sent, or of a draft.
 fn head<'m>(letter: &Letter, sending: Option<Sending<'_>>) -> MessageBuilder<'m> {
     match sending {
         Some(Sending {
@@ -128,6 +131,7 @@ fn head<'m>(letter: &Letter, sending: Option<Sending<'_>>) -> MessageBuilder<'m>
     }
 }
 
+/// Adds the letter, its recipient and its enclosures to a mail, and encodes it.
 fn message(letter: &Letter, head: MessageBuilder<'_>, enclosed: &[Letter]) -> Vec<u8> {
     let mut mail = head
         .subject(plain(&letter.subject))
@@ -151,14 +155,14 @@ fn message(letter: &Letter, head: MessageBuilder<'_>, enclosed: &[Letter]) -> Ve
 
 /// A response that makes a browser save the letter in one of the [`FORMATS`].
 pub fn download(letter: &Letter, stem: &str, format: &str, enclosed: &[Letter]) -> Response {
-    let (ending, media) = match format {
+    let (extension, media_type) = match format {
         "pdf" => ("pdf", "application/pdf"),
         "eml" => ("eml", "message/rfc822"),
         _ => ("txt", "text/plain; charset=utf-8"),
     };
     attachment(
-        &format!("{stem}.{ending}"),
-        media,
+        &format!("{stem}.{extension}"),
+        media_type,
         file(letter, format, enclosed),
     )
 }
@@ -169,17 +173,12 @@ pub fn attachment(name: &str, media: &str, bytes: impl IntoResponse) -> Response
         |letter: char| !letter.is_ascii_alphanumeric() && letter != '.',
         "-",
     );
-    (
-        [
-            (CONTENT_TYPE, media.to_owned()),
-            (
-                CONTENT_DISPOSITION,
-                format!("attachment; filename=\"{name}\""),
-            ),
-        ],
-        bytes,
-    )
-        .into_response()
+    let disposition = format!("attachment; filename=\"{name}\"");
+    let headers = [
+        (CONTENT_TYPE, media.to_owned()),
+        (CONTENT_DISPOSITION, disposition),
+    ];
+    (headers, bytes).into_response()
 }
 
 /// Whether this is one mail address, with nothing that could add a recipient or a header.
@@ -194,6 +193,7 @@ pub fn is_email(text: &str) -> bool {
         .is_some_and(|(local, host)| is_plain(local) && is_plain(host) && host.contains('.'))
 }
 
+/// The name of a date's month, such as `February`.
 pub fn month_name(date: Date, lang: Lang) -> String {
     Messages::of(lang).listed_name("page-months", date.month())
 }
@@ -201,12 +201,12 @@ pub fn month_name(date: Date, lang: Lang) -> String {
 /// Formats a date as `1 February 2027` or `1er février 2027`.
 pub fn long_date(date: Date, lang: Lang) -> String {
     let month = month_name(date, lang);
-    let first = if lang == Lang::French && date.day() == 1 {
+    let ordinal_suffix = if lang == Lang::French && date.day() == 1 {
         "er"
     } else {
         ""
     };
-    format!("{}{first} {month} {}", date.day(), date.year())
+    format!("{}{ordinal_suffix} {month} {}", date.day(), date.year())
 }
 
 #[cfg(test)]

@@ -1,5 +1,8 @@
 //! Formats the program's messages in English and French.
 //!
+//! A [`Message`] is an id with its [`Facts`], and is written with [`msg!`]. [`Messages`] formats it
+//! for a terminal, and [`locale::Locale`] for the page.
+//!
 //! Each language has a built-in Fluent catalogue. A refusal has two lines. Its message says what
 //! happened, and its attribute `try` says what to type next. Text facts are stripped of everything
 //! that could move a terminal's cursor or reverse its text. The French no-break spaces before
@@ -16,7 +19,8 @@
 //! ```
 //! use allod_messages::{Lang, Messages, msg};
 //!
-//! let (what, attempt) = Messages::of(Lang::English).two_lines(msg!("node-no-home", home = "/srv/allod"));
+//! let message = msg!("node-no-home", home = "/srv/allod");
+//! let (what, attempt) = Messages::of(Lang::English).two_lines(message);
 //!
 //! assert!(what.contains("/srv/allod"));
 //! assert!(attempt.contains("allod"));
@@ -89,6 +93,7 @@ static FRENCH: Messages = Messages {
     bundle: LazyLock::new(|| Messages::load(Lang::French)),
 };
 
+/// The shorter catalogue of a phone, as `build.rs` made it.
 fn phones_source(lang: Lang) -> &'static str {
     lang.pick(
         include_str!(concat!(env!("OUT_DIR"), "/phone.en.ftl")),
@@ -112,15 +117,15 @@ fn source(lang: Lang) -> String {
 /// catalogue.
 #[must_use]
 pub fn events() -> Vec<String> {
-    let name = |line: &str| {
-        Some(
-            line.strip_prefix("event-")?
-                .split_once(' ')?
-                .0
-                .replace('-', "_"),
-        )
-    };
-    source(Lang::English).lines().filter_map(name).collect()
+    let mut names = Vec::new();
+    for line in source(Lang::English).lines() {
+        if let Some(rest) = line.strip_prefix("event-")
+            && let Some((name, _)) = rest.split_once(' ')
+        {
+            names.push(name.replace('-', "_"));
+        }
+    }
+    names
 }
 
 impl Messages {
@@ -150,23 +155,7 @@ impl Messages {
             }
         }
 
-        bundle
-            .add_function("SHELL", |facts, _| match facts {
-                [FluentValue::String(text)] => for_shell(text).into(),
-                _ => FluentValue::Error,
-            })
-            .and_then(|()| bundle.add_function("SYSTEM", |_, _| allod_platform::SYSTEM.into()))
-            .expect("each function has a name of its own");
-        #[cfg(not(target_arch = "wasm32"))]
-        bundle
-            .add_function("HIDE", |facts, _| match facts {
-                [FluentValue::String(path)] => {
-                    allod_platform::file::command_to_hide((**path).as_ref()).into()
-                }
-                _ => FluentValue::Error,
-            })
-            .expect("each function has a name of its own");
-
+        add_functions(&mut bundle);
         bundle
             .add_resource(resource)
             .expect("no message stands twice, and a test reads all of them");
@@ -211,19 +200,22 @@ impl Messages {
     #[must_use]
     pub fn two_lines(&self, message: impl Into<Message>) -> (String, String) {
         let message = message.into();
-        let attempt = self.format(&message.id, Some("try"), &message.facts);
+        let advice = self.format(&message.id, Some("try"), &message.facts);
         (
             self.text(message),
-            attempt.unwrap_or_else(|| "allod --help".to_owned()),
+            advice.unwrap_or_else(|| "allod --help".to_owned()),
         )
     }
 
+    /// Formats a message, or one of its attributes. Returns `None` if the catalogue has no such
+    /// text.
     fn format(&self, id: &str, attribute: Option<&str>, facts: &Facts) -> Option<String> {
         let message = self.bundle.get_message(id)?;
         let pattern = match attribute {
             Some(name) => message.get_attribute(name)?.value(),
             None => message.value()?,
         };
+
         let zone = TimeZone::system();
         let mut arguments = FluentArgs::new();
         for (name, fact) in &facts.0 {
@@ -248,11 +240,10 @@ impl Messages {
             arguments.set(name.clone(), value);
         }
 
-        Some(elision::apply(&self.bundle.format_pattern(
-            pattern,
-            Some(&arguments),
-            &mut Vec::new(),
-        )))
+        let text = self
+            .bundle
+            .format_pattern(pattern, Some(&arguments), &mut Vec::new());
+        Some(elision::apply(&text))
     }
 
     /// A text as a sentence shows it: translated if it is a known term, and otherwise made safe for
@@ -273,16 +264,41 @@ impl Messages {
             "why" | "detail" => system_reason(text).map(|id| self.text(id)),
             _ => None,
         };
-        let is_typed = attribute == Some("try") && !COMMANDS.contains(&name);
+        if let Some(translated) = translated {
+            return translated;
+        }
 
-        translated.unwrap_or_else(|| {
-            if is_typed {
-                for_shell(&plain(text))
-            } else {
-                plain(text)
-            }
-        })
+        // The reader may type a `try` line into a shell.
+        if attribute == Some("try") && !COMMANDS.contains(&name) {
+            for_shell(&plain(text))
+        } else {
+            plain(text)
+        }
     }
+}
+
+/// Adds the functions that the catalogues call.
+///
+/// `SHELL($fact)` quotes a text for a shell. `SYSTEM()` selects advice that holds on one system
+/// only. `HIDE($bare-path)` is the command that makes `$path` private.
+fn add_functions(bundle: &mut FluentBundle<FluentResource>) {
+    bundle
+        .add_function("SHELL", |facts, _| match facts {
+            [FluentValue::String(text)] => for_shell(text).into(),
+            _ => FluentValue::Error,
+        })
+        .and_then(|()| bundle.add_function("SYSTEM", |_, _| allod_platform::SYSTEM.into()))
+        .expect("each function has a name of its own");
+
+    #[cfg(not(target_arch = "wasm32"))]
+    bundle
+        .add_function("HIDE", |facts, _| match facts {
+            [FluentValue::String(path)] => {
+                allod_platform::file::command_to_hide((**path).as_ref()).into()
+            }
+            _ => FluentValue::Error,
+        })
+        .expect("each function has a name of its own");
 }
 
 /// Errors of the operating system, and the messages that translate them.
@@ -310,19 +326,18 @@ fn system_reason(text: &str) -> Option<&'static str> {
         .rsplit_once("(os error ")
         .and_then(|(_, rest)| rest.strip_suffix(')')?.parse().ok());
     let kind = number.map(|number| io::Error::from_raw_os_error(number).kind());
-    let is_it =
+    let is_this_error =
         |known: io::ErrorKind| kind == Some(known) || text == io::Error::from(known).to_string();
     SYSTEM
         .iter()
-        .find(|(known, _)| is_it(*known))
-        .map(|(_, said)| *said)
+        .find(|(known, _)| is_this_error(*known))
+        .map(|(_, id)| *id)
 }
 
 /// These numbers identify rather than count, so they get no thousands separators.
 const PLACES: [&str; 6] = ["line", "last_line", "column", "item", "process", "port"];
 /// The facts that are already command lines. Every other text is quoted for a shell in a `try`
-/// line. Elsewhere, `SHELL($fact)` quotes one. `HIDE($bare-path)` is the command that makes `$path`
-/// private, and `SYSTEM()` selects advice that holds on one system only.
+/// line.
 const COMMANDS: [&str; 3] = ["help", "example", "lent"];
 
 /// The two lines in English, which JSON uses whatever the reader's language.
@@ -342,6 +357,7 @@ pub fn skipped(lang: Lang, id: &str, facts: &Facts) -> (String, String) {
     )
 }
 
+/// Formats a number of a message, with thousands separators if it is whole.
 fn grouped_number(value: &FluentValue, lang: Lang) -> Option<String> {
     let FluentValue::Number(number) = value else {
         return None;
@@ -357,8 +373,8 @@ fn grouped_number(value: &FluentValue, lang: Lang) -> Option<String> {
 /// Inserts a language's thousands separators into a whole number.
 fn grouped(digits: &str, lang: Lang) -> String {
     let mut text = String::new();
-    for (place, digit) in digits.char_indices() {
-        if place > 0 && (digits.len() - place).is_multiple_of(3) {
+    for (index, digit) in digits.char_indices() {
+        if index > 0 && (digits.len() - index).is_multiple_of(3) {
             text.push(lang.pick(',', '\u{202f}'));
         }
         text.push(digit);
@@ -390,9 +406,9 @@ pub fn french_spaces(text: &str) -> Cow<'_, str> {
         return Cow::Borrowed(text);
     }
 
-    Cow::Owned(
-        PAIRS
-            .iter()
-            .fold(text.to_owned(), |text, (from, to)| text.replace(from, to)),
-    )
+    let mut spaced = text.to_owned();
+    for (from, to) in PAIRS {
+        spaced = spaced.replace(from, to);
+    }
+    Cow::Owned(spaced)
 }

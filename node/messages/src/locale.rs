@@ -26,6 +26,13 @@ use crate::{
     plain,
 };
 
+/// What a message is formatted as.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Output {
+    Html,
+    Text,
+}
+
 /// One reader's language, time zone and current time.
 #[derive(Clone)]
 pub struct Locale {
@@ -75,10 +82,21 @@ impl Locale {
         Messages::of(self.lang)
     }
 
-    fn variant(&self, is_wanted: bool, id: &str, ending: &str) -> Option<String> {
-        is_wanted
-            .then(|| format!("{id}-{ending}"))
-            .filter(|form| self.has(form))
+    /// The id of the variant of a message that fits this reader and screen, or else `id` itself.
+    fn variant(&self, id: String, output: Output) -> String {
+        if self.for_company {
+            let for_company = format!("{id}-shop");
+            if self.has(&for_company) {
+                return for_company;
+            }
+        }
+        if self.of_person && output == Output::Html {
+            let of_person = format!("{id}-person");
+            if self.has(&of_person) {
+                return of_person;
+            }
+        }
+        id
     }
 
     /// Whether the catalogue has such a sentence.
@@ -96,16 +114,18 @@ impl Locale {
     /// Renders a message.
     #[must_use]
     pub fn say(&self, message: impl Into<Message>) -> Markup {
-        PreEscaped(self.fill(message.into(), true))
+        PreEscaped(self.fill(message.into(), Output::Html))
     }
 
     /// Returns a message as plain text, for titles, labels that are read aloud, and notifications.
     #[must_use]
     pub fn text(&self, message: impl Into<Message>) -> String {
-        self.fill(message.into(), false)
+        self.fill(message.into(), Output::Text)
     }
 
-    fn fill(&self, Message { id, mut facts }: Message, is_html: bool) -> String {
+    /// Formats a message. For HTML, its arguments are escaped first.
+    fn fill(&self, Message { id, mut facts }: Message, output: Output) -> String {
+        let is_html = output == Output::Html;
         for (_, argument) in &mut facts.0 {
             *argument = match argument {
                 Argument::Text(text) if is_html => abridged(text).render().into(),
@@ -115,11 +135,7 @@ impl Locale {
             };
         }
 
-        let of_person = || self.variant(self.of_person && is_html, &id, "person");
-        let id = self
-            .variant(self.for_company, &id, "shop")
-            .or_else(of_person)
-            .unwrap_or(id);
+        let id = self.variant(id, output);
         self.messages().text(Message { id, facts })
     }
 
@@ -138,7 +154,7 @@ impl Locale {
             .then(|| abridged(&self.messages().two_lines(message).0))
     }
 
-    /// Why a file was given up, as plain text.
+    /// Why the sandbox stopped reading a file, as plain text.
     #[must_use]
     pub fn stopped(&self, file: &str, why: Stopped) -> String {
         let failure = Failure::stopped(why, file);
@@ -151,8 +167,8 @@ impl Locale {
     pub fn list(&self, parts: &[Markup]) -> Markup {
         let and = self.messages().text("page-and");
         html! {
-            @for (place, part) in parts.iter().enumerate() {
-                @if place > 0 { @if place + 1 == parts.len() { " " (and) " " } @else { ", " } }
+            @for (index, part) in parts.iter().enumerate() {
+                @if index > 0 { @if index + 1 == parts.len() { " " (and) " " } @else { ", " } }
                 (part)
             }
         }
@@ -166,21 +182,18 @@ impl Locale {
             return self.list(parts);
         }
 
-        self.list(
-            &[
-                &parts[..NAMED],
-                &[self.say(msg!("page-others", count = parts.len() - NAMED))],
-            ]
-            .concat(),
-        )
+        let mut shortened = parts[..NAMED].to_vec();
+        shortened.push(self.say(msg!("page-others", count = parts.len() - NAMED)));
+        self.list(&shortened)
     }
 
     /// Formats a decimal such as `-1234.50` with the separators of the reader's language.
     #[must_use]
-    pub fn amount(&self, written: &str) -> String {
-        let (sign, digits) = written
-            .strip_prefix('-')
-            .map_or(("", written), |digits| ("\u{2212}", digits));
+    pub fn amount(&self, decimal: &str) -> String {
+        let (sign, digits) = match decimal.strip_prefix('-') {
+            Some(digits) => ("\u{2212}", digits),
+            None => ("", decimal),
+        };
         let (whole, fraction) = digits.split_at(digits.find('.').unwrap_or(digits.len()));
         format!(
             "{sign}{}{}",
@@ -193,10 +206,8 @@ impl Locale {
     /// empty.
     #[must_use]
     pub fn money(&self, amount: Decimal, currency: &str) -> String {
-        let places = amount
-            .normalize()
-            .scale()
-            .max(if currency == "JPY" { 0 } else { 2 }) as usize;
+        let places_min = if currency == "JPY" { 0 } else { 2 };
+        let places = amount.normalize().scale().max(places_min) as usize;
         let minus = if amount < Decimal::ZERO {
             "\u{2212}"
         } else {
@@ -251,13 +262,14 @@ impl Locale {
     #[must_use]
     pub fn date_text(&self, date: Date) -> String {
         let long = long_date(date, self.lang);
-        let away = (date.duration_since(self.now.date()).as_hours() / 24).abs();
-        let with_year = date.year() != self.now.year() && away > 300;
+        let days_away = (date.duration_since(self.now.date()).as_hours() / 24).abs();
+        let with_year = date.year() != self.now.year() && days_away > 300;
         if with_year {
-            long
-        } else {
-            long.rsplit_once(' ').unwrap_or_default().0.to_owned()
+            return long;
         }
+
+        let (day_and_month, _year) = long.rsplit_once(' ').unwrap_or_default();
+        day_and_month.to_owned()
     }
 
     /// Formats the local date as `3 March` or `3 March 2028`.
@@ -291,11 +303,11 @@ impl Locale {
             return String::new();
         };
 
-        let days = self.now.date().duration_since(local.date()).as_hours() / 24;
-        let words = self.messages();
-        match days {
-            0 => format!("{}, {}", words.text("page-today-word"), self.clock(time)),
-            1 => words.text("page-yesterday-word"),
+        let days_ago = self.now.date().duration_since(local.date()).as_hours() / 24;
+        let messages = self.messages();
+        match days_ago {
+            0 => format!("{}, {}", messages.text("page-today-word"), self.clock(time)),
+            1 => messages.text("page-yesterday-word"),
             2..=6 => self.weekday(&local),
             _ => self.date_text(local.date()),
         }
@@ -350,12 +362,11 @@ impl Locale {
         self.now.date().saturating_add(jiff::Span::new().days(days))
     }
 
-    /// The end of a day that was chosen in a form, as the API takes it.
+    /// The end of a day that was chosen in a form.
     #[must_use]
-    pub fn end_of_day(&self, day: &str) -> Option<String> {
+    pub fn end_of_day(&self, day: &str) -> Option<Timestamp> {
         let now = time_text::from_jiff(self.now.timestamp())?;
         time_text::parse_time(day, time_text::Meaning::Until, now, self.now.time_zone())
-            .map(time_text::rfc3339)
     }
 }
 
@@ -371,8 +382,8 @@ pub fn bdi(name: &str) -> Markup {
 }
 
 /// A sentence that says what failed.
-pub fn late(said: impl Render) -> Markup {
-    html! { span.late { (said) } }
+pub fn late(sentence: impl Render) -> Markup {
+    html! { span.late { (sentence) } }
 }
 
 /// Highlights something that a company has or would get.

@@ -4,22 +4,20 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use allod_api::{CodeJson, GrantJson, MarketJson, PeerJson};
-use allod_protocol::{model::market::MarketUrl, step::command::GrantState};
+use allod_protocol::model::market::MarketUrl;
 
 /// The markets that serve single connections because an invitation named them, each with those
 /// peers' names.
 pub fn by_invitation(ours: &[MarketJson], peers: &[PeerJson]) -> BTreeMap<String, Vec<String>> {
     let mut named: BTreeMap<String, Vec<String>> = BTreeMap::new();
     for peer in peers {
-        for market in peer
-            .markets
-            .iter()
-            .filter(|market| ours.iter().all(|own| own.market != **market))
-        {
-            named
-                .entry(market.clone())
-                .or_default()
-                .push(peer.peer.clone());
+        for market in &peer.markets {
+            if ours.iter().all(|own| own.market != *market) {
+                named
+                    .entry(market.clone())
+                    .or_default()
+                    .push(peer.peer.clone());
+            }
         }
     }
     named
@@ -34,11 +32,8 @@ pub fn sells_at(ours: &[MarketJson], market: &str) -> bool {
 /// The names of the peers with whom we shared only this market `before` it was removed, and share
 /// none `after`.
 pub fn cut_off(before: &[PeerJson], after: &[PeerJson], market: &str) -> Vec<String> {
-    let staying = BTreeSet::from_iter(
-        still_read(after, market)
-            .into_iter()
-            .chain(unheard(after, market)),
-    );
+    let mut staying: BTreeSet<String> = still_read(after, market).into_iter().collect();
+    staying.extend(unheard(after, market));
     let alone = before
         .iter()
         .filter(|peer| matches!(peer.markets.as_slice(), [only] if only == market));
@@ -51,10 +46,10 @@ pub fn cut_off(before: &[PeerJson], after: &[PeerJson], market: &str) -> Vec<Str
 /// The names of the peers whose box at a removed market stays, because their loans run. It leaves
 /// out the [`unheard`].
 pub fn still_read(peers: &[PeerJson], market: &str) -> Vec<String> {
-    let there = peers
+    let sharing = peers
         .iter()
         .filter(|peer| peer.markets.iter().any(|shared| shared == market));
-    there
+    sharing
         .filter(|peer| peer.lost_box_at.as_deref() != Some(market))
         .map(|peer| peer.peer.clone())
         .collect()
@@ -76,14 +71,9 @@ pub fn codes_only_at<'c>(codes: &'c [CodeJson], market: &str) -> Vec<&'c CodeJso
         .collect()
 }
 
-/// Those of `names` who hold something of ours, or have not heard that it was taken back.
+/// Those of `names` who hold a grant of ours, or have not received its revocation.
 pub fn holders(names: &[String], peers: &[PeerJson], given: &[GrantJson]) -> Vec<String> {
-    let open = given.iter().filter(|grant| {
-        matches!(
-            grant.state.known(),
-            Some(GrantState::Active | GrantState::Suspended)
-        )
-    });
+    let open = given.iter().filter(|grant| grant.is_open());
     let untold = peers
         .iter()
         .filter(|peer| peer.untold.is_some())

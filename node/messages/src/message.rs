@@ -14,7 +14,8 @@ macro_rules! facts {
     (@value $name:ident) => { $name };
     (@value $name:ident $value:expr) => { $value };
     ($($name:ident $(= $value:expr)?,)* ..$others:expr $(,)?) => {
-        $crate::Facts::clone(&$others)$(.with(stringify!($name), $crate::facts!(@value $name $($value)?)))*
+        $crate::Facts::clone(&$others)
+            $(.with(stringify!($name), $crate::facts!(@value $name $($value)?)))*
     };
     ($($name:ident $(= $value:expr)?),+ $(,)?) => {
         $crate::Facts::none()$(.with(stringify!($name), $crate::facts!(@value $name $($value)?)))+
@@ -74,20 +75,11 @@ impl Facts {
     /// The same for the members of a JSON object.
     #[must_use]
     pub fn of_map(object: &Map<String, Value>) -> Self {
-        let argument = |value: &Value| match value {
-            Value::String(text) => time_text::parse_rfc3339(text)
-                .filter(|time| time_text::known_time(*time) == *text)
-                .map_or_else(|| Argument::Text(text.clone()), Argument::Time),
-            other => other
-                .as_u64()
-                .map_or_else(|| Argument::Text(other.to_string()), Argument::Number),
-        };
-        Self(
-            object
-                .iter()
-                .map(|(name, value)| (name.clone().into(), argument(value)))
-                .collect(),
-        )
+        let mut facts = Self::none();
+        for (name, value) in object {
+            facts = facts.with(name.clone(), argument_from_json(value));
+        }
+        facts
     }
 
     /// Adds an argument.
@@ -111,6 +103,7 @@ impl Facts {
         }
     }
 
+    /// A copy without the facts of this name.
     pub fn without(&self, name: &str) -> Self {
         Self(
             self.0
@@ -119,6 +112,19 @@ impl Facts {
                 .cloned()
                 .collect(),
         )
+    }
+}
+
+fn argument_from_json(value: &Value) -> Argument {
+    if let Value::String(text) = value {
+        return match time_text::parse_rfc3339(text) {
+            Some(time) if time_text::known_time(time) == *text => Argument::Time(time),
+            _ => Argument::Text(text.clone()),
+        };
+    }
+    match value.as_u64() {
+        Some(number) => Argument::Number(number),
+        None => Argument::Text(value.to_string()),
     }
 }
 
@@ -151,6 +157,7 @@ pub enum Argument {
     Time(Timestamp),
 }
 
+/// Implements `From` for each type that can be an argument.
 macro_rules! arguments {
     ($(|$value:ident: $type:ty| $argument:expr;)+) => {$(
         impl From<$type> for Argument {

@@ -20,7 +20,7 @@ pub fn quotable(text: &str) -> String {
 
     // Two apostrophes look like a quotation mark.
     let text: String = characters
-        .dedup_by(|one, other| is_apostrophe(*one) && is_apostrophe(*other))
+        .dedup_by(|left, right| is_apostrophe(*left) && is_apostrophe(*right))
         .collect();
     text.split_whitespace()
         .filter(|word| !word.chars().all(has_no_width))

@@ -8,18 +8,27 @@ use crate::{locale::Locale, plain, things};
 
 /// Returns the summary beside a record's name: an amount with its day, or how to reach a person.
 pub fn beside(locale: &Locale, fields: &Value) -> String {
-    let one = |name: &str| things::value_named(locale, fields, name);
-    let amount = match text_in(fields, "amount")
+    let value_of = |name: &str| things::value_named(locale, fields, name);
+    let number = text_in(fields, "amount")
         .parse()
-        .or_else(|_| text_in(fields, "total").parse())
-    {
-        Ok(amount) if fields.get("unit").is_none() => locale.money(amount, &one("currency")),
+        .or_else(|_| text_in(fields, "total").parse());
+    let amount = match number {
+        Ok(number) if fields.get("unit").is_none() => locale.money(number, &value_of("currency")),
         _ if fields.get("amount").is_none() => String::new(),
-        _ => format!("{}\u{a0}{}{}", one("amount"), one("currency"), one("unit"))
-            .trim()
-            .to_owned(),
+        _ => {
+            let unit = value_of("currency") + &value_of("unit");
+            format!("{}\u{a0}{unit}", value_of("amount"))
+                .trim()
+                .to_owned()
+        }
     };
-    let parts = [amount, one("date"), one("phone"), one("city")];
+
+    let parts = [
+        amount,
+        value_of("date"),
+        value_of("phone"),
+        value_of("city"),
+    ];
     parts
         .into_iter()
         .filter(|part| !part.is_empty())
@@ -30,7 +39,8 @@ pub fn beside(locale: &Locale, fields: &Value) -> String {
 /// The text of one field, out of a record's fields as the search index gives them. It is empty if
 /// there is none.
 pub fn text_in(fields: &Value, name: &str) -> String {
-    match things::named(fields, name).1 {
+    let (_, value) = things::named(fields, name);
+    match value {
         Value::Null => String::new(),
         Value::String(text) => text.clone(),
         other => other.to_string(),
@@ -40,10 +50,10 @@ pub fn text_in(fields: &Value, name: &str) -> String {
 /// The name of the person or company in such fields. It is empty if they have none.
 pub fn name_in(fields: &Value) -> String {
     let text = |name| text_in(fields, name);
-    let split = format!("{} {}", text("given_name"), text("family_name"))
+    let joined = format!("{} {}", text("given_name"), text("family_name"))
         .trim()
         .to_owned();
-    [text("name"), split, text("organisation")]
+    [text("name"), joined, text("organisation")]
         .into_iter()
         .find(|name| !name.is_empty())
         .unwrap_or_default()
@@ -65,18 +75,17 @@ pub fn record_title(locale: &Locale, record: &str, fields: &Value) -> String {
 
 /// The values by which a company tells one customer's record from another's, in one line.
 pub fn telling_values(locale: &Locale, fields: &Value) -> String {
-    const TELLING: [&str; 9] = [
+    const FIELDS: [&str; 9] = [
         NUMBER, "email", "phone", "street", "postcode", "city", "birthday", "date", "amount",
     ];
-    let value = |name: &str| match name {
+    let value_of = |name: &str| match name {
         NUMBER | "postcode" | "phone" => plain(&text_in(fields, name)),
         _ => things::value_named(locale, fields, name),
     };
-    things::shortened(
-        &TELLING
-            .into_iter()
-            .map(value)
-            .filter(|value| !value.is_empty())
-            .join(" · "),
-    )
+    let line = FIELDS
+        .into_iter()
+        .map(value_of)
+        .filter(|value| !value.is_empty())
+        .join(" · ");
+    things::shortened(&line)
 }

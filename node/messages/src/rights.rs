@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use allod_api::{LetterJson, RequestJson, Url};
+use allod_api::{LetterJson, RequestJson, RequestState, Url, Word};
 
 use crate::{Lang, Messages, letters::wording, locale::Locale};
 
@@ -16,8 +16,10 @@ pub fn letter_of(request: &RequestJson) -> Option<&LetterJson> {
 
 /// What is asked, in a few words.
 pub fn subject(request: &RequestJson, lang: Lang) -> String {
-    let of_letter = letter_of(request).map(|letter| wording::subject(letter, lang));
-    of_letter.unwrap_or_else(|| Messages::of(lang).text(request.right.message("right")))
+    match letter_of(request) {
+        Some(letter) => wording::subject(letter, lang),
+        None => Messages::of(lang).text(request.right.subject_id()),
+    }
 }
 
 /// The state of a request in one line.
@@ -25,12 +27,28 @@ pub fn standing(locale: &Locale, request: &RequestJson) -> String {
     if let Some(letter) = letter_of(request) {
         return wording::title(letter, locale.lang());
     }
-    let id = format!("page-request-is-{}", request.state);
+    let id = state_id(&request.state);
     locale.text(msg!(
         id,
         peer = &request.who,
         day = last_day(locale, request)
     ))
+}
+
+/// The id of the sentence about a state that a request over Allod can have.
+pub(crate) fn state_id(state: &Word<RequestState>) -> String {
+    let id = match state.known() {
+        Some(RequestState::Waiting) => "page-request-is-waiting",
+        Some(RequestState::Extended) => "page-request-is-extended",
+        Some(RequestState::Overdue) => "page-request-is-overdue",
+        Some(RequestState::Answered) => "page-request-is-answered",
+        Some(RequestState::Partly) => "page-request-is-partly",
+        Some(RequestState::Refused) => "page-request-is-refused",
+        Some(RequestState::Withdrawn) => "page-request-is-withdrawn",
+        // A newer node's word has no message here, and is shown as this id.
+        _ => return format!("page-request-is-{state}"),
+    };
+    id.to_owned()
 }
 
 /// Formats the deadline, which is a day in UTC. Its noon is used, since that has the same date in

@@ -1,10 +1,9 @@
 //! Describes wishes and offers in plain text, for the page and the terminal of a company.
 
 use allod_api::{
-    IntentJson, OfferDelivery, OfferEnding, OfferPlaceJson, OptionalWord, OwnOfferJson,
+    IntentJson, OfferDelivery, OfferEnding, OfferPlaceJson, OptionalWord, OwnOfferJson, Word,
 };
 use allod_protocol::model::market::ComputedAnswer;
-use itertools::Itertools;
 use serde_json::Value;
 
 use crate::{Facts, Lang, Messages, answers, locale::Locale, plain};
@@ -17,63 +16,57 @@ pub fn category(lang: Lang, word: &str) -> String {
         .unwrap_or_else(|| plain(word))
 }
 
-/// What a wish tells, each answer as its label and its value.
+/// The answers that a wish shares, each as its label and its value.
 pub fn tells(lang: Lang, wish: &IntentJson) -> Vec<(String, String)> {
-    let known = wish
-        .tells
-        .iter()
-        .filter_map(|(path, value)| Some((ComputedAnswer::parse(path)?, value)));
-    known
-        .map(|(answer, value)| {
-            (
+    let mut described = Vec::new();
+    for (path, value) in &wish.tells {
+        if let Some(answer) = ComputedAnswer::parse(path) {
+            described.push((
                 answers::label(lang, answer),
                 answers::json_value(lang, answer, value),
-            )
-        })
-        .collect()
+            ));
+        }
+    }
+    described
 }
 
 /// An amount of a file with at least two decimals, such as `15.50`.
 #[must_use]
-pub fn amount(lang: Lang, written: &str) -> String {
-    let (whole, decimals) = written.split_once('.').unwrap_or((written, ""));
+pub fn amount(lang: Lang, decimal: &str) -> String {
+    let (whole, decimals) = decimal.split_once('.').unwrap_or((decimal, ""));
     format!("{whole}{}{decimals:0<2}", lang.pick('.', ','))
 }
 
 /// The price of an offer's file, such as "€15.00 a month, €0.27 a kWh".
 pub fn price(lang: Lang, file: &Value) -> String {
     let price = &file["price"];
-    let said = |id: &str, written: &Value, facts: Facts| {
-        let money =
-            Locale::new(lang).money(written.as_str()?.parse().ok()?, price["currency"].as_str()?);
+    let describe = |id: &str, amount: &Value, facts: Facts| {
+        let amount = amount.as_str()?.parse().ok()?;
+        let money = Locale::new(lang).money(amount, price["currency"].as_str()?);
         Some(Messages::of(lang).text(msg!(id, amount = money, ..facts)))
     };
-    let is_due = |name: &&str| {
-        price[name]
-            .as_str()
-            .is_some_and(|amount| amount.contains(|digit| digit > '0'))
-    };
-    let simple = ["once", "monthly"]
-        .into_iter()
-        .filter(is_due)
-        .chain(["kwh"]);
-    let simple = simple
-        .filter_map(|name| said(&format!("offers-price-{name}"), &price[name], Facts::none()));
-    let rate = |rate: &Value| match (rate["from"].as_str(), rate["to"].as_str()) {
-        _ if !rate["days"].is_null() => said("offers-price-days", &rate["kwh"], Facts::none()),
-        (Some(from), Some(to)) => said("offers-price-hours", &rate["kwh"], facts!(from, to)),
-        _ => said("offers-price-meter", &rate["kwh"], Facts::none()),
-    };
 
-    let parts = Vec::from_iter(
-        simple.chain(
-            price["rates"]
-                .as_array()
-                .into_iter()
-                .flatten()
-                .filter_map(rate),
-        ),
-    );
+    let mut parts = Vec::new();
+    for (name, id) in [
+        ("once", "offers-price-once"),
+        ("monthly", "offers-price-monthly"),
+    ] {
+        let amount = price[name].as_str().unwrap_or_default();
+        let is_above_zero = amount.contains(|digit| digit > '0');
+        if is_above_zero {
+            parts.extend(describe(id, &price[name], Facts::none()));
+        }
+    }
+    parts.extend(describe("offers-price-kwh", &price["kwh"], Facts::none()));
+
+    for rate in price["rates"].as_array().into_iter().flatten() {
+        let (id, facts) = match (rate["from"].as_str(), rate["to"].as_str()) {
+            _ if !rate["days"].is_null() => ("offers-price-days", Facts::none()),
+            (Some(from), Some(to)) => ("offers-price-hours", facts!(from, to)),
+            _ => ("offers-price-meter", Facts::none()),
+        };
+        parts.extend(describe(id, &rate["kwh"], facts));
+    }
 
     if parts.is_empty() {
         Messages::of(lang).text("offers-price-free")
@@ -85,75 +78,120 @@ pub fn price(lang: Lang, file: &Value) -> String {
 /// In a word or two, where an offer stands.
 pub fn state(lang: Lang, offer: &OwnOfferJson) -> String {
     let is_leaving = offer.is_taken_down() && offer.state == OfferDelivery::Queued;
-    let word = match &offer.ended {
-        Some(_) if is_leaving => "leaving",
-        Some(why) => why.as_str(),
-        None if offer.is_won() => "chosen",
-        None if offer.closed => "closed",
-        None => offer.state.as_str(),
+    let id = match (&offer.ended, &offer.state) {
+        (Some(_), _) if is_leaving => "offers-state-leaving",
+        (Some(Word::Known(OfferEnding::Expired)), _) => "offers-state-expired",
+        (Some(Word::Known(OfferEnding::Withdrawn)), _) => "offers-state-withdrawn",
+        (Some(Word::Known(OfferEnding::Replaced)), _) => "offers-state-replaced",
+        (None, _) if offer.is_won() => "offers-state-chosen",
+        (None, _) if offer.closed => "offers-state-closed",
+        (None, Word::Known(OfferDelivery::Sent)) => "offers-state-sent",
+        (None, Word::Known(OfferDelivery::Queued)) => "offers-state-queued",
+        (None, Word::Known(OfferDelivery::Unsent)) => "offers-state-unsent",
+        // A newer node's word has no message here, and is shown as this id.
+        (Some(Word::Unknown(word)), _) | (None, Word::Unknown(word)) => {
+            &format!("offers-state-{word}")
+        }
     };
-    Messages::of(lang).text(format!("offers-state-{word}"))
+    Messages::of(lang).text(id)
 }
 
 /// Who has an offer and who lacks it, in sentences.
 pub fn places(lang: Lang, offer: &OwnOfferJson) -> Vec<String> {
     let messages = Messages::of(lang);
     if offer.closed {
-        return vec![messages.text(if offer.peer.is_some() {
+        let id = if offer.peer.is_some() {
             "offers-closed"
         } else {
             "offers-closed-at-markets"
-        })];
+        };
+        return vec![messages.text(id)];
     }
 
-    let what = if offer.ended.is_some() {
-        "withdrawal"
+    let sent = if offer.ended.is_some() {
+        Sent::Withdrawal
     } else {
-        "offer"
-    };
-    let market = |place: &OfferPlaceJson| {
-        let market = &place.market;
-        let said = messages.text(msg!(format!("offers-{what}-{}", place.state), market));
-        let why = place
-            .problem
-            .iter()
-            .filter(|id| messages.has(id))
-            .map(|id| messages.two_lines(msg!(id, market)).0);
-        std::iter::once(said).chain(why).join(" ")
+        Sent::Offer
     };
     let is_live = !offer.ended.is(OfferEnding::Expired);
-    let mut said: Vec<String> = Vec::new();
+    let mut sentences = Vec::new();
     if is_live {
-        said.extend(offer.markets.iter().map(market));
+        for place in &offer.markets {
+            sentences.push(market_sentence(messages, sent, place));
+        }
     }
 
+    let is_at_all_markets = offer
+        .markets
+        .iter()
+        .all(|place| place.state == OfferDelivery::Sent);
     match (&offer.peer, offer.followers) {
         (Some(peer), _) if is_live => {
-            said.push(messages.text(msg!(
-                format!("offers-customer-{what}-{}", offer.state),
-                peer
-            )));
+            sentences.push(messages.text(msg!(sent.customer_id(&offer.state), peer)));
         }
         (None, Some(count)) => {
-            said.push(messages.text(msg!("offers-followers", count)));
+            sentences.push(messages.text(msg!("offers-followers", count)));
             if offer.markets.is_empty() {
-                said.push(messages.text("offers-at-no-market"));
+                sentences.push(messages.text("offers-at-no-market"));
             }
         }
         (None, None) if is_live && offer.state == OfferDelivery::Unsent => {
-            said.push(messages.text(format!("offers-{what}-unsent")))
+            sentences.push(messages.text(sent.market_id(&offer.state)));
         }
-        (None, None)
-            if is_live
-                && offer.state == OfferDelivery::Queued
-                && offer
-                    .markets
-                    .iter()
-                    .all(|one| one.state == OfferDelivery::Sent) =>
-        {
-            said.push(messages.text("offers-followers-later"));
+        (None, None) if is_live && offer.state == OfferDelivery::Queued && is_at_all_markets => {
+            sentences.push(messages.text("offers-followers-later"));
         }
         _ => {}
     }
-    said
+    sentences
+}
+
+/// Says whether one market has it, and why the last attempt failed.
+fn market_sentence(messages: &Messages, sent: Sent, place: &OfferPlaceJson) -> String {
+    let market = &place.market;
+    let state = messages.text(msg!(sent.market_id(&place.state), market));
+    match &place.problem {
+        Some(id) if messages.has(id) => {
+            let (problem, _) = messages.two_lines(msg!(id, market));
+            format!("{state} {problem}")
+        }
+        _ => state,
+    }
+}
+
+/// What is on its way to markets and customers.
+#[derive(Clone, Copy)]
+enum Sent {
+    Offer,
+    Withdrawal,
+}
+
+impl Sent {
+    /// The id of the sentence that says how far it has come towards a market.
+    fn market_id(self, state: &Word<OfferDelivery>) -> String {
+        let id = match (self, state.known()) {
+            (Self::Offer, Some(OfferDelivery::Sent)) => "offers-offer-sent",
+            (Self::Offer, Some(OfferDelivery::Queued)) => "offers-offer-queued",
+            (Self::Offer, Some(OfferDelivery::Unsent)) => "offers-offer-unsent",
+            (Self::Offer, None) => return format!("offers-offer-{state}"),
+            (Self::Withdrawal, Some(OfferDelivery::Sent)) => "offers-withdrawal-sent",
+            (Self::Withdrawal, Some(OfferDelivery::Queued)) => "offers-withdrawal-queued",
+            (Self::Withdrawal, Some(OfferDelivery::Unsent)) => "offers-withdrawal-unsent",
+            (Self::Withdrawal, None) => return format!("offers-withdrawal-{state}"),
+        };
+        id.to_owned()
+    }
+
+    /// The id of the sentence that says how far it has come towards a customer.
+    fn customer_id(self, state: &Word<OfferDelivery>) -> String {
+        let id = match (self, state.known()) {
+            (Self::Offer, Some(OfferDelivery::Sent)) => "offers-customer-offer-sent",
+            (Self::Offer, Some(OfferDelivery::Queued)) => "offers-customer-offer-queued",
+            (Self::Offer, _) => return format!("offers-customer-offer-{state}"),
+            (Self::Withdrawal, Some(OfferDelivery::Sent)) => "offers-customer-withdrawal-sent",
+            (Self::Withdrawal, Some(OfferDelivery::Queued)) => "offers-customer-withdrawal-queued",
+            (Self::Withdrawal, _) => return format!("offers-customer-withdrawal-{state}"),
+        };
+        id.to_owned()
+    }
 }

@@ -18,94 +18,142 @@ pub fn receipt_id(receipt: &Value) -> &str {
     receipt["dct:identifier"].as_text()
 }
 
+/// The items of a JSON array. Anything else has none.
 fn list(member: &Value) -> &[Value] {
     member.as_array().map_or(&[], Vec::as_slice)
 }
 
 /// A JSON-LD receipt as text. Its times are in UTC, so that it does not depend on where it is made.
 pub fn receipt_text(receipt: &Value, lang: Lang) -> String {
-    let messages = Messages::of(lang);
-    let process = &receipt["dpv:hasProcess"][0];
-    let agreement = &receipt["agreement"];
-    let mut lines = vec![messages.text(msg!("receipt-title", id = receipt_id(receipt)))];
-    let line = |id: &str, value: &str| {
-        (!value.is_empty()).then(|| format!("{} {}", messages.text(id), plain(value)))
+    let mut text = ReceiptText {
+        messages: Messages::of(lang),
+        lines: Vec::new(),
     };
-    let data = |of: &Value| {
-        list(&of["dpv:hasPersonalData"])
-            .iter()
-            .map(|one| one["dct:identifier"].as_text())
-            .join(", ")
-    };
-    let purpose = process["dpv:hasPurpose"][0]["@id"]
-        .as_text()
-        .trim_start_matches("dpv:");
-    lines.push(String::new());
-    lines.extend(line(
-        "receipt-holder",
-        receipt["dpv:hasDataController"]["dpv:hasName"].as_text(),
-    ));
-    lines.extend(line("receipt-what", &data(process)));
+    text.add_grant(receipt);
+    text.add_terms(&receipt["agreement"]);
+    text.add_notes(receipt);
+    text.add_proofs(receipt);
+    text.lines.join("\n") + "\n"
+}
 
-    for one in list(&process["dpv:hasRecipient"]).iter().skip(1) {
-        let [name, site] = ["dpv:hasName", "domain"].map(|key| one[key].as_text());
-        lines.extend(line(
-            "receipt-recipient",
-            &format!("{name} ({site}), {}", data(one)),
-        ));
+/// The lines of a receipt that are written so far.
+struct ReceiptText {
+    messages: &'static Messages,
+    lines: Vec<String>,
+}
+
+impl ReceiptText {
+    /// Adds the title, and what is lent to whom, why and for how long.
+    fn add_grant(&mut self, receipt: &Value) {
+        let messages = self.messages;
+        let process = &receipt["dpv:hasProcess"][0];
+        self.lines
+            .push(messages.text(msg!("receipt-title", id = receipt_id(receipt))));
+        self.add_blank_line();
+
+        let holder = receipt["dpv:hasDataController"]["dpv:hasName"].as_text();
+        self.add_labelled("receipt-holder", holder);
+        self.add_labelled("receipt-what", &personal_data(process));
+        // The first recipient is the holder itself.
+        for recipient in list(&process["dpv:hasRecipient"]).iter().skip(1) {
+            let name = recipient["dpv:hasName"].as_text();
+            let site = recipient["domain"].as_text();
+            let value = format!("{name} ({site}), {}", personal_data(recipient));
+            self.add_labelled("receipt-recipient", &value);
+        }
+
+        let purpose = process["dpv:hasPurpose"][0]["@id"].as_text();
+        let purpose = purpose.trim_start_matches("dpv:");
+        self.lines
+            .push(messages.text(msg!("receipt-purpose", purpose)));
+        let mode = messages.text(format!("mode-{}", process["mode"].as_text()));
+        self.add_labelled("receipt-mode", &mode);
+        self.add_labelled("receipt-from", process["from"]["@value"].as_text());
+        self.add_labelled("receipt-until", process["until"]["@value"].as_text());
     }
 
-    lines.push(messages.text(msg!("receipt-purpose", purpose)));
-    lines.extend(line(
-        "receipt-mode",
-        &messages.text(format!("mode-{}", process["mode"].as_text())),
-    ));
-    lines.extend(line("receipt-from", process["from"]["@value"].as_text()));
-    lines.extend(line("receipt-until", process["until"]["@value"].as_text()));
-    lines.extend([String::new(), messages.text("receipt-terms")]);
-    for (clause, number) in list(&agreement["clauses"]).iter().zip(1..) {
-        let sentences = list(&clause["sentences"])
-            .iter()
-            .sorted_by_key(|one| one["dct:language"] != lang.as_str());
-        let said = sentences.map(|one| {
-            format!(
-                "[{}] {}",
-                one["dct:language"].as_text(),
-                one["dct:description"].as_text()
-            )
-        });
-        let all = said
-            .chain(clause["machine"].as_str().map(str::to_owned))
-            .map(|one| plain(&one))
-            .join("\n    ");
-        lines.push(format!("{number:>2}. {all}"));
-    }
+    /// Adds the numbered clauses, each with the reader's language first.
+    fn add_terms(&mut self, agreement: &Value) {
+        let messages = self.messages;
+        self.add_blank_line();
+        self.lines.push(messages.text("receipt-terms"));
 
-    for note in list(&receipt["dct:description"])
-        .iter()
-        .filter(|note| note["@language"] == lang.as_str())
-    {
-        lines.extend([String::new(), plain(note["@value"].as_text())]);
-    }
-
-    lines.push(String::new());
-    for (id, key) in [
-        ("receipt-hash", "hash"),
-        ("receipt-text-hash", "textHash"),
-        ("receipt-salt", "salt"),
-    ] {
-        lines.extend(line(id, agreement[key].as_text()));
-    }
-
-    for one in list(&receipt["signatures"]) {
-        let [by, about] = ["by", "about"]
-            .map(|key| messages.text(format!("receipt-{key}-{}", one[key].as_text())));
-        lines.extend([String::new(), format!("{by} {about}")]);
-        for key in ["key", "message", "signature"] {
-            lines.extend(
-                line(&format!("receipt-{key}"), one[key].as_text()).map(|line| format!("  {line}")),
-            );
+        for (clause, number) in list(&agreement["clauses"]).iter().zip(1..) {
+            let sentences = list(&clause["sentences"])
+                .iter()
+                .sorted_by_key(|sentence| sentence["dct:language"] != messages.lang().as_str());
+            let mut versions = Vec::new();
+            for sentence in sentences {
+                let language = sentence["dct:language"].as_text();
+                let text = sentence["dct:description"].as_text();
+                versions.push(plain(&format!("[{language}] {text}")));
+            }
+            versions.extend(clause["machine"].as_str().map(plain));
+            self.lines
+                .push(format!("{number:>2}. {}", versions.join("\n    ")));
         }
     }
-    lines.join("\n") + "\n"
+
+    /// Adds the notes about what the receipt proves.
+    fn add_notes(&mut self, receipt: &Value) {
+        for note in list(&receipt["dct:description"]) {
+            if note["@language"] == self.messages.lang().as_str() {
+                self.add_blank_line();
+                self.lines.push(plain(note["@value"].as_text()));
+            }
+        }
+    }
+
+    /// Adds the hashes of the agreement, and each signature.
+    fn add_proofs(&mut self, receipt: &Value) {
+        let messages = self.messages;
+        let agreement = &receipt["agreement"];
+        self.add_blank_line();
+        self.add_labelled("receipt-hash", agreement["hash"].as_text());
+        self.add_labelled("receipt-text-hash", agreement["textHash"].as_text());
+        self.add_labelled("receipt-salt", agreement["salt"].as_text());
+
+        for signature in list(&receipt["signatures"]) {
+            let by = messages.text(format!("receipt-by-{}", signature["by"].as_text()));
+            let about = messages.text(format!("receipt-about-{}", signature["about"].as_text()));
+            self.add_blank_line();
+            self.lines.push(format!("{by} {about}"));
+
+            let members = [
+                ("receipt-key", "key"),
+                ("receipt-message", "message"),
+                ("receipt-signature", "signature"),
+            ];
+            for (label_id, member) in members {
+                if let Some(line) = self.labelled(label_id, signature[member].as_text()) {
+                    self.lines.push(format!("  {line}"));
+                }
+            }
+        }
+    }
+
+    fn add_blank_line(&mut self) {
+        self.lines.push(String::new());
+    }
+
+    fn add_labelled(&mut self, label_id: &str, value: &str) {
+        let line = self.labelled(label_id, value);
+        self.lines.extend(line);
+    }
+
+    /// A value after its label. An empty value has no line.
+    fn labelled(&self, label_id: &str, value: &str) -> Option<String> {
+        if value.is_empty() {
+            return None;
+        }
+        Some(format!("{} {}", self.messages.text(label_id), plain(value)))
+    }
+}
+
+/// The selectors that a process or a recipient gets, separated by commas.
+fn personal_data(owner: &Value) -> String {
+    list(&owner["dpv:hasPersonalData"])
+        .iter()
+        .map(|data| data["dct:identifier"].as_text())
+        .join(", ")
 }

@@ -193,7 +193,7 @@ fn whoever_types_the_words_is_told_in_french_too_which_one_is_wrong() {
 
 #[test]
 fn each_group_of_payments_has_a_name_in_both_languages() {
-    for group in allod_core::finance::groups() {
+    for group in allod_finance::groups() {
         assert!(
             Lang::iter().all(|lang| Messages::of(lang).has(&format!("insights-group-{group}"))),
             "{group}"

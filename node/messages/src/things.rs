@@ -43,6 +43,11 @@ const ADDRESS: [&str; 7] = [
     "region",
     "country",
 ];
+/// The indexes in [`ADDRESS`] of the two parts that share a line.
+const POSTCODE: usize = 3;
+const CITY: usize = 4;
+/// The most characters of a value that a list shows.
+const LISTED_MAX_CHARS: usize = 200;
 const LABEL_MAX_CHARS: usize = 80;
 /// The signs beyond ASCII that a label may have. No word can be written with them.
 const LABEL_SIGNS: &str = "’‘“”«»°€£–—…·\u{a0}\u{202f}";
@@ -71,11 +76,10 @@ impl Thing {
 #[must_use]
 pub fn parts(selector: &str) -> (&str, &str, &str) {
     let mut parts = selector.splitn(3, '/');
-    (
-        parts.next().unwrap_or_default(),
-        parts.next().unwrap_or_default(),
-        parts.next().unwrap_or_default(),
-    )
+    let kind = parts.next().unwrap_or_default();
+    let id = parts.next().unwrap_or_default();
+    let field = parts.next().unwrap_or_default();
+    (kind, id, field)
 }
 
 /// Whether this is a field of the person's own details.
@@ -89,7 +93,8 @@ pub fn is_mine(selector: &str) -> bool {
 /// Whether this is a detail that a company asks for itself, and that is filled in for it alone.
 #[must_use]
 pub fn is_only_for(selector: &str) -> bool {
-    parts(selector).0 == ONLY_FOR
+    let (kind, _, _) = parts(selector);
+    kind == ONLY_FOR
 }
 
 /// Whether a selector stands for many values. A `*` of details for one company stands for one.
@@ -105,6 +110,7 @@ pub fn filled_in_at(selector: &str, peer_id: &str) -> String {
     selector.replacen("/*/", &format!("/{peer_id}/"), 1)
 }
 
+/// The schema of the kind with this name, if it has one.
 pub fn schema(kind: &str) -> Option<&'static Schema> {
     Schema::of(&Kind::parse(kind).ok()?)
 }
@@ -125,67 +131,75 @@ pub fn field_label(locale: &Locale, kind: &str, field: &str) -> String {
             thing = field_label(locale, kind, concluded)
         ));
     }
-    if let Some(worded) = locale.find(&format!("page-label-{kind}-{field}")) {
-        return worded;
+    if let Some(label) = locale.find(&format!("page-label-{kind}-{field}")) {
+        return label;
     }
 
     // A copy keeps the names of its original, which is mostly a payment or the person's own
     // details.
     if kind == LENT_COPY {
         let is_of_payment = type_at(&format!("transaction/*/{field}")).is_some();
-        return field_label(
-            locale,
-            if is_of_payment {
-                "transaction"
-            } else {
-                "contact"
-            },
-            field,
-        );
+        let original_kind = if is_of_payment {
+            "transaction"
+        } else {
+            "contact"
+        };
+        return field_label(locale, original_kind, field);
     }
 
-    let (base, number) = match field.rsplit_once('_') {
-        Some((base, number))
-            if number.bytes().all(|b| b.is_ascii_digit()) && !number.is_empty() =>
-        {
-            (base, number)
-        }
-        _ => (field, ""),
-    };
+    let (base, number) = split_number(field);
+    if let Some(label) = schema_label(locale.lang(), kind, base) {
+        return match number {
+            Some(number) => format!("{label} {number}"),
+            None => label,
+        };
+    }
+    unknown_field_label(locale, kind, field)
+}
 
-    let known = |name: &str| {
+/// Splits `phone_2` into `phone` and `2`.
+fn split_number(field: &str) -> (&str, Option<&str>) {
+    match field.rsplit_once('_') {
+        Some((base, number))
+            if !number.is_empty() && number.bytes().all(|b| b.is_ascii_digit()) =>
+        {
+            (base, Some(number))
+        }
+        _ => (field, None),
+    }
+}
+
+/// The label that a schema gives a field.
+fn schema_label(lang: Lang, kind: &str, field: &str) -> Option<String> {
+    let kind_schema = match schema(kind) {
+        Some(kind_schema) => kind_schema,
         // A company's own kinds, such as `invoice`, mostly use the English names of a payment's
         // fields.
-        let like = || {
-            if locale.lang() == Lang::French {
-                schema("transaction")
-            } else {
-                None
-            }
-        };
-        let field = schema(kind)
-            .or_else(like)?
-            .field(&FieldName::parse(name).ok()?)?;
-        Some(locale.lang().pick(&field.en, &field.fr).clone())
+        None if lang == Lang::French => schema("transaction")?,
+        None => return None,
     };
+    let field = kind_schema.field(&FieldName::parse(field).ok()?)?;
+    Some(lang.pick(&field.en, &field.fr).clone())
+}
 
-    match known(base) {
-        Some(label) if number.is_empty() => label,
-        Some(label) => format!("{label} {number}"),
-        None if field == "their_id" => locale.text("page-answer-their-id"),
-        None if field == NUMBER => locale.text("customer-list-number"),
-        None if field == THEIR_LABELS => locale.text("page-their-labels"),
-        None => match (
-            locale.labels.get(&(kind.to_owned(), field.to_owned())),
-            field.strip_suffix(".label"),
-        ) {
-            (Some(label), _) => capitalised(label),
-            (None, Some(of)) => locale.text(msg!(
-                "page-thing-type",
-                thing = field_label(locale, kind, of)
-            )),
-            (None, None) => as_words(field),
-        },
+/// The label of a field that no schema knows: Allod's own, the user's, or else its name.
+fn unknown_field_label(locale: &Locale, kind: &str, field: &str) -> String {
+    match field {
+        "their_id" => return locale.text("page-answer-their-id"),
+        NUMBER => return locale.text("customer-list-number"),
+        THEIR_LABELS => return locale.text("page-their-labels"),
+        _ => {}
+    }
+
+    if let Some(label) = locale.labels.get(&(kind.to_owned(), field.to_owned())) {
+        return capitalised(label);
+    }
+    match field.strip_suffix(".label") {
+        Some(labelled) => locale.text(msg!(
+            "page-thing-type",
+            thing = field_label(locale, kind, labelled)
+        )),
+        None => as_words(field),
     }
 }
 
@@ -210,27 +224,26 @@ pub fn is_spelling_of(label: &str, field: &str) -> bool {
 /// Uses the labels that a company sent with these fields, for the rest of the current locale's
 /// scope.
 pub fn use_their_labels(fields: &[FieldJson]) {
-    for list in fields
-        .iter()
-        .filter(|field| parts(&field.path).2 == THEIR_LABELS)
-    {
-        let kind = parts(&list.path).0;
-        let labels = list
+    for field in fields {
+        let (kind, _, name) = parts(&field.path);
+        if name != THEIR_LABELS {
+            continue;
+        }
+
+        let texts = field
             .value
             .as_array()
             .into_iter()
             .flatten()
             .filter_map(Value::as_str);
-        let labels = labels.map(|label| LabelJson {
-            kind: kind.into(),
-            field: field_name(label),
-            label: label.into(),
-        });
-        Locale::add_labels(
-            labels
-                .filter(|one| is_spelling_of(&one.label, &one.field))
-                .collect(),
-        );
+        let labels = texts
+            .map(|label| LabelJson {
+                kind: kind.into(),
+                field: field_name(label),
+                label: label.into(),
+            })
+            .filter(|label| is_spelling_of(&label.label, &label.field));
+        Locale::add_labels(labels.collect());
     }
 }
 
@@ -284,15 +297,17 @@ fn as_name(locale: &Locale, kind: &str, id: &str) -> String {
     id.split('-').map(as_words).join(" ")
 }
 
+/// Turns `given_name` into `Given name`.
 fn as_words(name: &str) -> String {
     capitalised(&name.replace(['_', '-', '.'], " "))
 }
 
 fn capitalised(words: &str) -> String {
     let mut letters = words.chars();
-    letters.next().map_or_else(String::new, |first| {
-        first.to_uppercase().chain(letters).collect()
-    })
+    match letters.next() {
+        Some(first) => first.to_uppercase().chain(letters).collect(),
+        None => String::new(),
+    }
 }
 
 /// Returns a selector's label. Unless it is one of the person's own details, the label also names
@@ -346,15 +361,17 @@ pub fn theirs(locale: &Locale, label: &str) -> String {
     locale.text(msg!("page-their", thing = in_sentence(label)))
 }
 
+/// A label as it is written inside a sentence, with a small first letter.
 pub(crate) fn in_sentence(label: &str) -> String {
     // An abbreviation such as IBAN keeps its capitals.
     if label.chars().nth(1).is_some_and(char::is_uppercase) {
         return label.to_owned();
     }
     let mut letters = label.chars();
-    letters.next().map_or_else(String::new, |first| {
-        first.to_lowercase().chain(letters).collect()
-    })
+    match letters.next() {
+        Some(first) => first.to_lowercase().chain(letters).collect(),
+        None => String::new(),
+    }
 }
 
 /// A field's value as people read it.
@@ -373,8 +390,8 @@ pub fn named<'f>(fields: &'f Value, name: &str) -> (&'f str, &'f Value) {
 /// The value of such a field as people read it. It is empty if the record lacks the field.
 #[must_use]
 pub fn value_named(locale: &Locale, fields: &Value, name: &str) -> String {
-    let (of_type, value) = named(fields, name);
-    written(locale, "", of_type, value)
+    let (value_type, value) = named(fields, name);
+    written(locale, "", value_type, value)
 }
 
 /// A field that holds words of the page in place of a value.
@@ -388,50 +405,39 @@ pub fn text_field(text: String) -> FieldJson {
 
 /// A value of this type at this path, as people read it.
 #[must_use]
-pub fn written(locale: &Locale, path: &str, of_type: &str, value: &Value) -> String {
+pub fn written(locale: &Locale, path: &str, value_type: &str, value: &Value) -> String {
     if let Some(answer) = ComputedAnswer::parse(path) {
         return answers::json_value(locale.lang(), answer, value);
     }
-    if let Some(worded) = value.as_str().and_then(|text| worded(locale, path, text)) {
-        return worded;
+    if let Some(words) = value.as_str().and_then(|text| worded(locale, path, text)) {
+        return words;
     }
 
-    match (Type::parse(of_type), value) {
+    let (kind, _, field) = parts(path);
+    let is_money = matches!(kind, "transaction" | "document" | "order" | "account")
+        && matches!(field, "amount" | "balance" | "payable" | "fee");
+    // Other whole numbers may be years or references.
+    let is_count = matches!(field, "count" | "steps" | "bytes" | "quantity");
+
+    match (Type::parse(value_type), value) {
         // A table's own column holds its dates as texts.
-        (Some(Type::Date | Type::Text), Value::String(written))
-            if Date::parse(written).is_some() =>
-        {
-            written
-                .parse()
-                .map_or_else(|_| written.clone(), |date| long_date(date, locale.lang()))
+        (Some(Type::Date | Type::Text), Value::String(text)) if Date::parse(text).is_some() => {
+            match text.parse() {
+                Ok(date) => long_date(date, locale.lang()),
+                Err(_) => text.clone(),
+            }
         }
-        (Some(Type::Decimal), _)
-            if matches!(
-                parts(path),
-                (
-                    "transaction" | "document" | "order" | "account",
-                    _,
-                    "amount" | "balance" | "payable" | "fee"
-                )
-            ) =>
-        {
-            money(locale, value)
-        }
-        // Other whole numbers may be years or references.
-        (Some(Type::Integer), _)
-            if matches!(parts(path).2, "count" | "steps" | "bytes" | "quantity") =>
-        {
-            locale.amount(&read(locale, value))
-        }
-        (Some(Type::Decimal), written) => locale.amount(&read(locale, written)),
-        (Some(Type::Instant), written) => match time(written) {
+        (Some(Type::Decimal), _) if is_money => money(locale, value),
+        (Some(Type::Decimal), _) => locale.amount(&read(locale, value)),
+        (Some(Type::Integer), _) if is_count => locale.amount(&read(locale, value)),
+        (Some(Type::Instant), _) => match time(value) {
             Some(at) => format!("{}, {}", locale.date(at), locale.clock(at)),
-            None => plain(written.as_text()),
+            None => plain(value.as_text()),
         },
-        (Some(Type::Bytes), Value::String(base64)) => locale.text(msg!(
-            "page-file-size",
-            kib = (base64.len() * 3 / 4).div_ceil(1024)
-        )),
+        (Some(Type::Bytes), Value::String(base64)) => {
+            let kib = (base64.len() * 3 / 4).div_ceil(1024);
+            locale.text(msg!("page-file-size", kib))
+        }
         _ => read(locale, value),
     }
 }
@@ -461,20 +467,23 @@ fn worded(locale: &Locale, path: &str, text: &str) -> Option<String> {
 /// Formats an amount of money, with two digits of cents if it has any.
 #[must_use]
 pub fn money(locale: &Locale, decimal: &Value) -> String {
-    let written = read(locale, decimal);
-    let is_short = written
+    let mut digits = read(locale, decimal);
+    if digits
         .split_once('.')
-        .is_some_and(|(_, cents)| cents.len() == 1);
-    locale.amount(&if is_short { written + "0" } else { written })
+        .is_some_and(|(_, cents)| cents.len() == 1)
+    {
+        digits.push('0');
+    }
+    locale.amount(&digits)
 }
 
 /// The beginning of a value, for a list.
 #[must_use]
 pub fn shortened(value: &str) -> String {
-    value.char_indices().nth(200).map_or_else(
-        || value.to_owned(),
-        |(end, _)| format!("{}…", &value[..end]),
-    )
+    match value.char_indices().nth(LISTED_MAX_CHARS) {
+        Some((end, _)) => format!("{}…", &value[..end]),
+        None => value.to_owned(),
+    }
 }
 
 /// A value as people read it, where its type is not known.
@@ -493,85 +502,109 @@ pub fn read(locale: &Locale, value: &Value) -> String {
     }
 }
 
-/// Groups selectors and their values into things. Several fields of one address become one thing.
+/// A group while its fields are collected.
+struct OpenGroup {
+    /// Fields with the same key belong together.
+    key: String,
+    group: Thing,
+    /// The lines of an address, each with its index in [`ADDRESS`].
+    address_lines: Vec<(usize, String)>,
+}
+
+/// Groups selectors and their values. Several fields of one address become one group.
 #[must_use]
 pub fn gather(locale: &Locale, fields: Vec<(&str, Option<&FieldJson>)>) -> Vec<Thing> {
-    type Parts = Vec<(usize, String)>;
-    let mut things: Vec<(String, Thing, Parts)> = Vec::new();
+    let mut groups: Vec<OpenGroup> = Vec::new();
     for (selector, field) in fields {
-        let value = field.map_or_else(String::new, |field| value(locale, field));
+        let text = field.map_or_else(String::new, |field| value(locale, field));
         let (kind, id, name) = parts(selector);
-        let line = if id == "*" || kind == ONLY_FOR {
+        let address_index = if id == "*" || kind == ONLY_FOR {
             None
         } else {
-            ADDRESS.iter().position(|part| *part == name)
+            ADDRESS.iter().position(|line| *line == name)
         };
+        let address_line = address_index.map(|index| (index, text.clone()));
 
         // The fields of a check or a message mean nothing apart.
-        let is_whole = id == "*" && matches!(kind, "check" | "thread_message");
-        let own = if is_whole { kind } else { selector };
-        let group = line.map_or_else(|| own.to_owned(), |_| format!("{kind}/{id}/address"));
-        if let Some((_, thing, lines)) = things.iter_mut().find(|(known, ..)| *known == group) {
-            thing.selectors.push(selector.to_owned());
-            lines.extend(line.map(|line| (line, value)));
+        let is_whole_kind = id == "*" && matches!(kind, "check" | "thread_message");
+        let key = if address_line.is_some() {
+            format!("{kind}/{id}/address")
+        } else if is_whole_kind {
+            kind.to_owned()
+        } else {
+            selector.to_owned()
+        };
+        if let Some(open) = groups.iter_mut().find(|open| open.key == key) {
+            open.group.selectors.push(selector.to_owned());
+            open.address_lines.extend(address_line);
             continue;
         }
 
-        let lines = line.map(|line| (line, value.clone())).into_iter().collect();
-        let label = if is_whole {
+        let label = if is_whole_kind {
             kind_label(locale, kind)
         } else {
             selector_label(locale, selector)
         };
-        let thing = Thing {
-            label,
-            selectors: vec![selector.to_owned()],
-            value,
-        };
-        things.push((group, thing, lines));
+        groups.push(OpenGroup {
+            key,
+            group: Thing {
+                label,
+                selectors: vec![selector.to_owned()],
+                value: text,
+            },
+            address_lines: address_line.into_iter().collect(),
+        });
     }
 
-    things
-        .into_iter()
-        .map(|(group, thing, lines)| {
-            if lines.len() > 1 {
-                address(locale, &group, thing, lines)
-            } else {
-                thing
-            }
-        })
-        .collect()
+    groups.into_iter().map(|open| open.finish(locale)).collect()
+}
+
+impl OpenGroup {
+    /// The finished group. Several lines of an address get one label and one value.
+    fn finish(self, locale: &Locale) -> Thing {
+        if self.address_lines.len() <= 1 {
+            return self.group;
+        }
+
+        let (kind, id, _) = parts(&self.key);
+        let mut label = locale.text("page-thing-address");
+        if format!("{kind}/{id}") != ME && kind != "address" {
+            label = locale.text(msg!(
+                "page-thing-of",
+                thing = label,
+                record = as_name(locale, kind, id)
+            ));
+        }
+        Thing {
+            label,
+            value: join_address(self.address_lines),
+            ..self.group
+        }
+    }
 }
 
 /// Whether a selector names a line of an address.
 #[must_use]
 pub fn is_of_address(selector: &str) -> bool {
-    ADDRESS.contains(&parts(selector).2)
+    let (_, _, field) = parts(selector);
+    ADDRESS.contains(&field)
 }
 
-/// The things that these fields of the API make up.
+/// The groups that these fields of the API make up.
 pub fn of_fields<'f>(
     locale: &Locale,
     fields: impl IntoIterator<Item = &'f FieldJson>,
 ) -> Vec<Thing> {
-    gather(
-        locale,
-        fields
-            .into_iter()
-            .map(|field| (field.path.as_str(), Some(field)))
-            .collect(),
-    )
+    let fields = fields
+        .into_iter()
+        .map(|field| (field.path.as_str(), Some(field)));
+    gather(locale, fields.collect())
 }
 
-/// The things that these selectors name, without values.
+/// The groups that these selectors name, without values.
 pub fn of_selectors(locale: &Locale, selectors: &[impl AsRef<str>]) -> Vec<Thing> {
-    gather(
-        locale,
-        selectors
-            .iter()
-            .map(|selector| (selector.as_ref(), None))
-            .collect(),
-    )
+    let fields = selectors.iter().map(|selector| (selector.as_ref(), None));
+    gather(locale, fields.collect())
 }
 
 /// Owned texts as the borrowed ones that sentences take.
@@ -580,46 +613,32 @@ pub fn texts(texts: &[String]) -> Vec<&str> {
     texts.iter().map(String::as_str).collect()
 }
 
-/// The selectors behind these things.
-pub fn selectors_of<'t>(things: impl IntoIterator<Item = &'t Thing>) -> Vec<&'t str> {
-    things
+/// The selectors behind these groups.
+pub fn selectors_of<'t>(groups: impl IntoIterator<Item = &'t Thing>) -> Vec<&'t str> {
+    groups
         .into_iter()
-        .flat_map(|thing| &thing.selectors)
+        .flat_map(|group| &group.selectors)
         .map(String::as_str)
         .collect()
 }
 
-fn address(locale: &Locale, group: &str, thing: Thing, mut lines: Vec<(usize, String)>) -> Thing {
+/// Writes the lines of an address as one, in the usual order. Each has its index in [`ADDRESS`].
+fn join_address(mut lines: Vec<(usize, String)>) -> String {
     lines.retain(|(_, line)| !line.is_empty());
     lines.sort();
-    let mut written = String::new();
-    let mut last = None;
-    for (place, line) in &lines {
-        // The postcode and the city share a line.
-        written.push_str(match last {
+
+    let mut joined = String::new();
+    let mut previous = None;
+    for (index, line) in &lines {
+        joined.push_str(match previous {
             None => "",
-            Some(3) if *place == 4 => " ",
+            Some(POSTCODE) if *index == CITY => " ",
             Some(_) => ", ",
         });
-        written.push_str(line);
-        last = Some(*place);
+        joined.push_str(line);
+        previous = Some(*index);
     }
-
-    let (kind, id, _) = parts(group);
-    let mut label = locale.text("page-thing-address");
-    if format!("{kind}/{id}") != ME && kind != "address" {
-        label = locale.text(msg!(
-            "page-thing-of",
-            thing = label,
-            record = as_name(locale, kind, id)
-        ));
-    }
-
-    Thing {
-        label,
-        value: written,
-        ..thing
-    }
+    joined
 }
 
 /// Words the purpose as the end of a sentence, such as "to deliver your order".

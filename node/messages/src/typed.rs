@@ -14,6 +14,23 @@ use crate::{Lang, Messages};
 /// No date is longer. Any text may be tried as one.
 const DATE_MAX_BYTES: usize = 64;
 
+/// What is known about the order of day and month in a date of numbers.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum DateOrder {
+    DayFirst,
+    /// Only a date that can be read in one way is accepted.
+    Unknown,
+}
+
+impl DateOrder {
+    const fn usual_in(lang: Lang) -> Self {
+        match lang {
+            Lang::French => Self::DayFirst,
+            Lang::English => Self::Unknown,
+        }
+    }
+}
+
 /// Reads a value of this type as it is typed in this language.
 #[must_use]
 pub fn read(expected: Type, text: &str, lang: Lang) -> Option<Value> {
@@ -27,7 +44,7 @@ pub fn written(expected: Type, text: &str, lang: Lang) -> Option<String> {
     let text = text.trim();
     match expected {
         Type::Boolean => boolean(text, lang).map(str::to_owned),
-        Type::Date => date(text, lang == Lang::French),
+        Type::Date => date(text, DateOrder::usual_in(lang)),
         Type::Instant => moment(text, lang),
         Type::Integer | Type::Decimal => number(text, lang),
         _ => None,
@@ -38,18 +55,19 @@ fn boolean(text: &str, lang: Lang) -> Option<&'static str> {
     let yes = lang.pick(["yes", "y"], ["oui", "vrai"]);
     let no = lang.pick(["no", "n"], ["non", "faux"]);
     let text = text.to_lowercase();
-    let is = |words: [&str; 2]| words.contains(&text.as_str());
-    if is(yes) {
+    if yes.contains(&text.as_str()) {
         Some("true")
+    } else if no.contains(&text.as_str()) {
+        Some("false")
     } else {
-        is(no).then_some("false")
+        None
     }
 }
 
 /// Converts a date from a form that asks for the day first, and shows afterwards what it has read.
 #[must_use]
 pub fn day_first(text: &str) -> Option<String> {
-    date(text, true)
+    date(text, DateOrder::DayFirst)
 }
 
 /// The text in small letters and without accents.
@@ -65,8 +83,12 @@ fn is_digits(text: &str) -> bool {
 }
 
 /// Converts `31/12/2026`, `1er mars 1984` or `March 17, 1984`. A year needs all four digits.
-fn date(text: &str, is_day_first: bool) -> Option<String> {
-    let text = (text.len() <= DATE_MAX_BYTES).then(|| folded(text))?;
+fn date(text: &str, order: DateOrder) -> Option<String> {
+    if text.len() > DATE_MAX_BYTES {
+        return None;
+    }
+
+    let text = folded(text);
     let parts = text.split(|sign: char| sign.is_whitespace() || "/.-,".contains(sign));
     let (first, second, year) = parts
         .filter(|part| !["", "le", "of"].contains(part))
@@ -75,29 +97,33 @@ fn date(text: &str, is_day_first: bool) -> Option<String> {
         return None;
     }
 
-    let small = |part: &str| {
-        if part.len() > 2 || !is_digits(part) {
-            return None;
-        }
-        part.parse::<u8>().ok()
-    };
-    let ordinal = |part: &str| {
-        small(
-            ["st", "nd", "rd", "th", "er"]
-                .iter()
-                .find_map(|end| part.strip_suffix(end))?,
-        )
-    };
-    let day_of = |part: &str| small(part).or_else(|| ordinal(part));
-
-    let (day, month) = match (day_of(first), small(second)) {
+    let (day, month) = match (parse_day(first), parse_two_digits(second)) {
         (Some(day), Some(month)) => {
-            (is_day_first || day > 12 || day == month).then_some((day, month))?
+            let is_clear = order == DateOrder::DayFirst || day > 12 || day == month;
+            if !is_clear {
+                return None;
+            }
+            (day, month)
         }
         (Some(day), None) => (day, month_named(second)?),
-        (None, _) => (day_of(second)?, month_named(first)?),
+        (None, _) => (parse_day(second)?, month_named(first)?),
     };
     Some(format!("{year}-{month:02}-{day:02}"))
+}
+
+/// Parses a number of one or two digits.
+fn parse_two_digits(text: &str) -> Option<u8> {
+    if text.len() > 2 || !is_digits(text) {
+        return None;
+    }
+    text.parse().ok()
+}
+
+/// Parses a day of the month, which may be an ordinal such as `1st` or `1er`.
+fn parse_day(text: &str) -> Option<u8> {
+    let suffixes = ["st", "nd", "rd", "th", "er"];
+    let without_suffix = suffixes.iter().find_map(|suffix| text.strip_suffix(suffix));
+    parse_two_digits(without_suffix.unwrap_or(text))
 }
 
 /// The only month whose English or French name begins with these letters, which are at least three.
@@ -114,64 +140,78 @@ fn month_named(word: &str) -> Option<u8> {
 fn moment(text: &str, lang: Lang) -> Option<String> {
     let (day, clock) = text.rsplit_once(',')?;
     let (hour, minute) = clock.split([':', 'h']).map(str::trim).collect_tuple()?;
-    let local: DateTime = format!("{}T{hour:0>2}:{minute}", date(day, lang == Lang::French)?)
-        .parse()
-        .ok()?;
+    let day = date(day, DateOrder::usual_in(lang))?;
+    let local: DateTime = format!("{day}T{hour:0>2}:{minute}").parse().ok()?;
     Some(TimeZone::system().to_timestamp(local).ok()?.to_string())
 }
 
 /// Converts `1 234,50`, `1,234.50` or `15,50`. The other language's decimal sign is refused where
 /// it could separate thousands, as in a French `1.234`.
 fn number(text: &str, lang: Lang) -> Option<String> {
-    let (sign, digits) = text
-        .strip_prefix(['-', '\u{2212}'])
-        .map_or(("", text), |digits| ("-", digits));
-    let (own, other) = lang.pick(('.', ','), (',', '.'));
+    let (sign, digits) = split_sign(text);
+    let (own_point, other_point) = lang.pick(('.', ','), (',', '.'));
     let may_be_thousands = digits
-        .split_once(other)
+        .split_once(other_point)
         .is_some_and(|(whole, rest)| rest.len() == 3 && is_digits(rest) && !whole.starts_with('0'));
-    let read = match (may_be_thousands, lang) {
+    let normalised = match (may_be_thousands, lang) {
         (true, Lang::French) => None,
-        (true, Lang::English) => ungrouped(digits, own, other),
-        (false, _) => ungrouped(digits, own, other).or_else(|| ungrouped(digits, other, own)),
+        (true, Lang::English) => ungrouped(digits, own_point, other_point),
+        (false, _) => ungrouped(digits, own_point, other_point)
+            .or_else(|| ungrouped(digits, other_point, own_point)),
     };
-    Some(format!("{sign}{}", read?))
+    Some(format!("{sign}{}", normalised?))
 }
 
-/// Digits must be grouped by threes, with spaces or with `apart`, or not at all. No thousands begin
-/// with a zero.
-fn ungrouped(digits: &str, point: char, apart: char) -> Option<String> {
-    let (whole, rest) = digits
-        .split_once(point)
-        .map_or((digits, None), |(whole, rest)| (whole, Some(rest)));
-    let signs: &[char] = if whole.contains(apart) {
-        &[apart]
+/// Splits a leading minus sign off a number, and returns it in ASCII.
+fn split_sign(text: &str) -> (&'static str, &str) {
+    match text.strip_prefix(['-', '\u{2212}']) {
+        Some(rest) => ("-", rest),
+        None => ("", text),
+    }
+}
+
+/// Removes the thousands separators from a number, and writes its decimal `point` as a dot.
+///
+/// Digits must be grouped by threes, with spaces or with `separator`, or not at all. No thousands
+/// begin with a zero.
+fn ungrouped(digits: &str, point: char, separator: char) -> Option<String> {
+    let (whole, fraction) = match digits.split_once(point) {
+        Some((whole, fraction)) => (whole, Some(fraction)),
+        None => (digits, None),
+    };
+    let separators: &[char] = if whole.contains(separator) {
+        &[separator]
     } else {
         &[' ', '\u{a0}', '\u{202f}']
     };
-    let groups: Vec<&str> = whole.split(signs).collect();
+
+    let groups: Vec<&str> = whole.split(separators).collect();
     let begins_well = groups[0].len() <= 3 && !groups[0].starts_with('0');
-    let by_threes =
+    let is_by_threes =
         groups.len() == 1 || (begins_well && groups[1..].iter().all(|group| group.len() == 3));
-    if !by_threes || !groups.iter().all(|group| is_digits(group)) || !rest.is_none_or(is_digits) {
+    let has_only_digits =
+        groups.iter().all(|group| is_digits(group)) && fraction.is_none_or(is_digits);
+    if !is_by_threes || !has_only_digits {
         return None;
     }
-    Some(groups.concat() + &rest.map(|rest| format!(".{rest}")).unwrap_or_default())
+
+    let whole = groups.concat();
+    Some(match fraction {
+        Some(fraction) => format!("{whole}.{fraction}"),
+        None => whole,
+    })
 }
 
 /// Converts a number that may have a currency's sign or code beside it, as a bill prints it.
 #[must_use]
 pub fn amount(typed: &str, lang: Lang) -> Option<String> {
-    let typed = typed.trim();
-    let (sign, rest) = typed
-        .strip_prefix(['-', '\u{2212}'])
-        .map_or(("", typed), |rest| ("-", rest));
+    let (sign, rest) = split_sign(typed.trim());
     let is_code =
         |word: &str| word.len() == 3 && word.bytes().all(|letter| letter.is_ascii_uppercase());
-    let rest = rest
-        .rsplit_once(char::is_whitespace)
-        .filter(|(_, last)| is_code(last))
-        .map_or(rest, |(rest, _)| rest);
+    let rest = match rest.rsplit_once(char::is_whitespace) {
+        Some((before, last_word)) if is_code(last_word) => before,
+        _ => rest,
+    };
     let digits = rest.trim_matches(|letter: char| letter.is_whitespace() || "€$£".contains(letter));
     number(&format!("{sign}{digits}"), lang)
 }

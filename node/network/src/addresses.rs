@@ -54,11 +54,11 @@ pub(super) struct Addresses {
 }
 
 impl Addresses {
-    pub(super) fn new(each: Pace, together: Pace, now: Instant) -> Self {
+    pub(super) fn new(pace_per_subnet: Pace, total_pace: Pace, now: Instant) -> Self {
         Self {
-            each,
+            each: pace_per_subnet,
             known: HashMap::new(),
-            together: Bucket::full(together, now),
+            together: Bucket::full(total_pace, now),
         }
     }
 
@@ -78,7 +78,7 @@ impl Addresses {
             let fullest = self
                 .known
                 .iter()
-                .max_by(|(_, one), (_, other)| one.tokens().total_cmp(&other.tokens()));
+                .max_by(|(_, a), (_, b)| a.tokens().total_cmp(&b.tokens()));
             if let Some((&subnet, _)) = fullest {
                 self.known.remove(&subnet);
             }

@@ -123,16 +123,15 @@ struct PeerConnections {
 }
 
 impl PeerConnections {
+    /// Returns the tokens that these connections took from their addresses.
     fn refund(&mut self, rates: &RateLimits) {
-        for connection in self
-            .connections
-            .values_mut()
-            .filter(|connection| connection.drawn)
-        {
-            connection.drawn = false;
-            if let Some(subnet) = connection.subnet {
+        for connection in self.connections.values_mut() {
+            if let Some(subnet) = connection.subnet
+                && connection.drawn
+            {
                 rates.lock().addresses.refund(subnet);
             }
+            connection.drawn = false;
         }
     }
 }
@@ -146,7 +145,7 @@ pub(super) struct Admission {
     pending_in: HashSet<ConnectionId>,
     pending_out: HashSet<ConnectionId>,
     peers: HashMap<PeerId, PeerConnections>,
-    /// Connections that gave up their seats, and that the swarm has yet to close.
+    /// Connections that were evicted, and that the swarm has yet to close.
     evicted: Vec<(PeerId, ConnectionId)>,
 }
 
@@ -174,31 +173,31 @@ impl Admission {
 
     /// Penalises the address of a connected stranger that broke a rule.
     pub(super) fn fine(&self, peer: &PeerId) {
-        let mut connections = self
-            .peers
-            .get(peer)
-            .into_iter()
-            .flat_map(|peer| peer.connections.values());
+        let Some(peer) = self.peers.get(peer) else {
+            return;
+        };
+        let mut connections = peer.connections.values();
         if let Some(subnet) = connections.find_map(|connection| connection.subnet) {
             self.rates.lock().addresses.fine(subnet, Instant::now());
         }
     }
 
-    fn strangers(&self, fits: impl Fn(&Connection) -> bool) -> usize {
-        let of = |peer: &PeerConnections| peer.connections.values().filter(|one| fits(one)).count();
+    /// Counts the connections of strangers that match a predicate.
+    fn strangers(&self, predicate: impl Fn(&Connection) -> bool) -> usize {
         self.peers
             .values()
             .filter(|peer| !peer.protected)
-            .map(of)
-            .sum()
+            .flat_map(|peer| peer.connections.values())
+            .filter(|connection| predicate(connection))
+            .count()
     }
 
     fn connections(&self) -> usize {
         self.peers.values().map(|peer| peer.connections.len()).sum()
     }
 
-    /// Frees the seat of some peer's second connection. Sessions bound the number of peers, but
-    /// each could take three.
+    /// Evicts some peer's second connection. Sessions bound the number of peers, but each could
+    /// take three connections.
     fn evict_spare(&mut self) {
         if let Some((id, peer)) = self
             .peers
@@ -211,39 +210,46 @@ impl Admission {
         }
     }
 
+    /// Checks that another connection of this peer is within all limits. `role` is our own.
     fn seat(&mut self, peer: &PeerId, role: Endpoint, subnet: Option<Subnet>) -> Result<(), Full> {
         if !self.peers.contains_key(peer) && self.connections() >= self.seats.all {
             self.evict_spare();
         }
 
         let known = self.peers.get(peer);
-        let free =
-            |taken: usize, seats: usize, full: Full| if taken < seats { Ok(()) } else { Err(full) };
-        free(
-            known.map_or(0, |peer| peer.connections.len()),
-            self.seats.per_peer,
-            Full::PerPeer,
-        )?;
-        free(self.connections(), self.seats.all, Full::All)?;
+        let peer_connections = known.map_or(0, |peer| peer.connections.len());
+        require_below(peer_connections, self.seats.per_peer, Full::PerPeer)?;
+        require_below(self.connections(), self.seats.all, Full::All)?;
         if known.is_some_and(|peer| peer.protected) {
             return Ok(());
         }
 
-        let of = |role| self.strangers(|one| one.role == role);
-        let theirs = of(Endpoint::Listener);
-        let ours = of(Endpoint::Dialer);
+        let inbound = self.strangers(|connection| connection.role == Endpoint::Listener);
+        let outbound = self.strangers(|connection| connection.role == Endpoint::Dialer);
         match role {
             Endpoint::Listener => {
-                free(theirs, self.seats.strangers_in, Full::StrangersIn)?;
-                let there = self.strangers(|one| {
-                    one.role == Endpoint::Listener && subnet.is_some() && one.subnet == subnet
+                require_below(inbound, self.seats.strangers_in, Full::StrangersIn)?;
+                let from_subnet = self.strangers(|connection| {
+                    connection.role == Endpoint::Listener
+                        && subnet.is_some()
+                        && connection.subnet == subnet
                 });
-                free(there, self.seats.per_address, Full::PerAddress)?;
+                require_below(from_subnet, self.seats.per_address, Full::PerAddress)?;
             }
-            Endpoint::Dialer => free(ours, self.seats.strangers_out, Full::StrangersOut)?,
+            Endpoint::Dialer => {
+                require_below(outbound, self.seats.strangers_out, Full::StrangersOut)?
+            }
         }
-        free(theirs + ours, self.seats.strangers_all, Full::StrangersAll)
+        require_below(
+            inbound + outbound,
+            self.seats.strangers_all,
+            Full::StrangersAll,
+        )
     }
+}
+
+fn require_below(count: usize, limit: usize, error: Full) -> Result<(), Full> {
+    if count < limit { Ok(()) } else { Err(error) }
 }
 
 impl NetworkBehaviour for Admission {
@@ -307,18 +313,14 @@ impl NetworkBehaviour for Admission {
     fn on_swarm_event(&mut self, event: FromSwarm<'_>) {
         match event {
             FromSwarm::ConnectionEstablished(established) => {
-                let drawn = established.endpoint.is_listener();
-                let role = established.endpoint.to_endpoint();
-                let subnet = Subnet::of(established.endpoint.get_remote_address());
+                let connection = Connection {
+                    role: established.endpoint.to_endpoint(),
+                    subnet: Subnet::of(established.endpoint.get_remote_address()),
+                    drawn: established.endpoint.is_listener(),
+                };
                 let peer = self.peers.entry(established.peer_id).or_default();
-                peer.connections.insert(
-                    established.connection_id,
-                    Connection {
-                        role,
-                        subnet,
-                        drawn,
-                    },
-                );
+                peer.connections
+                    .insert(established.connection_id, connection);
 
                 if peer.protected {
                     peer.refund(&self.rates);
@@ -353,12 +355,13 @@ impl NetworkBehaviour for Admission {
     }
 
     fn poll(&mut self, _: &mut Context<'_>) -> Poll<ToSwarm<Self::ToSwarm, THandlerInEvent<Self>>> {
-        self.evicted.pop().map_or(Poll::Pending, |(peer_id, id)| {
-            Poll::Ready(ToSwarm::CloseConnection {
+        match self.evicted.pop() {
+            Some((peer_id, id)) => Poll::Ready(ToSwarm::CloseConnection {
                 peer_id,
                 connection: CloseConnection::One(id),
-            })
-        })
+            }),
+            None => Poll::Pending,
+        }
     }
 }
 

@@ -3,11 +3,20 @@
 //! Admission comes first in the struct because libp2p asks the fields in order. A connection must
 //! be refused before the other behaviours allocate for it.
 
-use std::{error::Error, time::Instant};
+use std::{
+    error::Error,
+    time::{Duration, Instant},
+};
 
 use libp2p::{
-    Swarm, SwarmBuilder,
-    core::{Transport, transport::timeout::TransportTimeout, upgrade::Version},
+    PeerId, Swarm, SwarmBuilder,
+    core::{
+        Transport,
+        muxing::StreamMuxerBox,
+        transport::{Boxed, timeout::TransportTimeout},
+        upgrade::Version,
+    },
+    identity::Keypair,
     noise, ping, quic,
     swarm::NetworkBehaviour,
     tcp, yamux,
@@ -21,6 +30,7 @@ use crate::{
     fresh_keys::FreshKeys,
     gossip::{self, EverSubscribed, Gossip},
     limits,
+    streams::RateLimits,
     throttle::Throttle,
 };
 
@@ -57,47 +67,23 @@ pub(super) fn swarm(
     subscribed: EverSubscribed,
 ) -> Result<Swarm<Behaviour>, Box<dyn Error>> {
     let pacing = config.pacing;
-    let prologue = config.noise_prologue;
     let ping = ping::Config::new()
         .with_interval(pacing.ping_interval)
         .with_timeout(pacing.ping_timeout);
     let exchanges =
         |name, bounds, streams| Exchanges::new(name, bounds, streams, pacing.request_timeout);
     let rates = seats.rates(Instant::now());
-    let tcp_rates = rates.clone();
-    let quic_rates = rates.clone();
 
     // A host that never answers fails before a handshake that stalls, so that the two can be told
     // apart. Nothing is lost by that, since TCP's last try within the ten seconds leaves after
     // seven.
-    let accepted_within = pacing.connect_timeout.mul_f32(0.8);
+    let accept_timeout = pacing.connect_timeout.mul_f32(0.8);
     let swarm = SwarmBuilder::with_new_identity()
         .with_tokio()
         .with_other_transport(|key| {
-            let rates = tcp_rates.clone();
-            let tcp = FreshKeys::new(key, move |key| {
-                let mut yamux = yamux::Config::default();
-                yamux.set_max_num_streams(limits::YAMUX_STREAMS);
-                let noise =
-                    noise::Config::new(key).expect("signing with an Ed25519 key can't fail");
-                let tcp = Throttle::new(
-                    tcp::tokio::Transport::new(tcp::Config::default()),
-                    rates.clone(),
-                );
-                TransportTimeout::with_outgoing_timeout(tcp, accepted_within)
-                    .upgrade(Version::V1Lazy)
-                    .authenticate(noise.with_prologue(prologue.to_vec()))
-                    .multiplex(yamux)
-            });
-            tcp.map(move |(peer, muxer), point| (peer, tcp_rates.counted(muxer, peer, &point)))
+            tcp_transport(key, rates.clone(), accept_timeout, config.noise_prologue)
         })?
-        .with_other_transport(|key| {
-            let quic = FreshKeys::new(key, |key| {
-                quic::tokio::Transport::new(bounded_quic(quic::Config::new(key)))
-            });
-            Throttle::new(quic, quic_rates.clone())
-                .map(move |(peer, muxer), point| (peer, quic_rates.counted(muxer, peer, &point)))
-        })?
+        .with_other_transport(|key| quic_transport(key, rates.clone()))?
         .with_behaviour(|_| {
             Ok(Behaviour {
                 admission: Admission::new(seats, rates),
@@ -115,6 +101,53 @@ pub(super) fn swarm(
         .with_connection_timeout(pacing.connect_timeout)
         .build();
     Ok(swarm)
+}
+
+/// TCP with Noise and yamux. A dial fails if its host does not accept within `accept_timeout`.
+fn tcp_transport(
+    key: &Keypair,
+    rates: RateLimits,
+    accept_timeout: Duration,
+    prologue: &'static [u8],
+) -> Boxed<(PeerId, StreamMuxerBox)> {
+    let throttle_rates = rates.clone();
+    let tcp = FreshKeys::new(key, move |key| {
+        let mut yamux = yamux::Config::default();
+        yamux.set_max_num_streams(limits::YAMUX_STREAMS);
+        let noise = noise::Config::new(key).expect("signing with an Ed25519 key can't fail");
+        let tcp = Throttle::new(
+            tcp::tokio::Transport::new(tcp::Config::default()),
+            throttle_rates.clone(),
+        );
+
+        TransportTimeout::with_outgoing_timeout(tcp, accept_timeout)
+            .upgrade(Version::V1Lazy)
+            .authenticate(noise.with_prologue(prologue.to_vec()))
+            .multiplex(yamux)
+    });
+
+    tcp.map(move |(peer, muxer), point| {
+        (
+            peer,
+            StreamMuxerBox::new(rates.counted(muxer, peer, &point)),
+        )
+    })
+    .boxed()
+}
+
+fn quic_transport(key: &Keypair, rates: RateLimits) -> Boxed<(PeerId, StreamMuxerBox)> {
+    let quic = FreshKeys::new(key, |key| {
+        quic::tokio::Transport::new(bounded_quic(quic::Config::new(key)))
+    });
+
+    Throttle::new(quic, rates.clone())
+        .map(move |(peer, muxer), point| {
+            (
+                peer,
+                StreamMuxerBox::new(rates.counted(muxer, peer, &point)),
+            )
+        })
+        .boxed()
 }
 
 fn bounded_quic(mut quic: quic::Config) -> quic::Config {

@@ -33,6 +33,7 @@ pub struct Reservation {
     _long: Option<OwnedSemaphorePermit>,
 }
 
+/// The outcome of reading a stream, or what is written to one.
 pub(super) enum Frame {
     Whole(Received),
     /// The announced length exceeds the cap, so nothing was read.
@@ -104,6 +105,7 @@ impl Standing {
     }
 }
 
+/// The size limit and the memory budgets of one protocol.
 #[derive(Clone, Copy)]
 pub(super) struct FrameBounds {
     pub(super) frame_max_bytes: usize,
@@ -118,7 +120,7 @@ pub(super) struct FrameBounds {
 /// The codec of one protocol, of one connection, or of one stream.
 ///
 /// libp2p clones the behaviour's codec for each connection, and that clone for each stream. The
-/// behaviour's codec has no [`Standing`] of its own, so its clone takes the one in `hand`.
+/// behaviour's codec has no [`Standing`] of its own, so its clone takes one from a shared slot.
 pub(super) struct FrameCodec {
     bounds: FrameBounds,
     /// The slot from which the next clone of this codec takes its [`Standing`].
@@ -142,60 +144,58 @@ impl FrameCodec {
     /// Waits until memory for `length` bytes is reserved. Returns `None` if too many of a
     /// stranger's frames already wait.
     async fn room(&self, length: usize) -> io::Result<Option<Reservation>> {
-        let standing = self.standing.as_deref();
-        let is_proven = standing.is_some_and(|standing| standing.proven.load(Ordering::Relaxed));
-        let (budget, long) = match standing {
-            Some(standing) if length <= self.bounds.own_bytes => (&standing.own, None),
-            Some(standing) if is_proven => (&self.proven, Some(&standing.long)),
+        let quota = self.standing.as_deref();
+        let is_proven = quota.is_some_and(|quota| quota.proven.load(Ordering::Relaxed));
+        let (budget, long_frames) = match quota {
+            Some(quota) if length <= self.bounds.own_bytes => (&quota.own, None),
+            Some(quota) if is_proven => (&self.proven, Some(&quota.long)),
             _ => (&self.strangers, None),
         };
+        let budget = Arc::clone(budget);
         let permits = u32::try_from(length.max(1)).map_err(io::Error::other)?;
 
-        // The permit is held until this future ends or is cancelled.
-        let waits = match standing {
-            Some(standing) if !is_proven => Some(standing.waiting.try_acquire()),
+        // This permit is held until the future ends or is cancelled.
+        let waiting_permit = match quota {
+            Some(quota) if !is_proven => Some(quota.waiting.try_acquire()),
             _ => None,
         };
-        if matches!(waits, Some(Err(_))) {
-            let bytes = Arc::clone(budget).try_acquire_many_owned(permits).ok();
+        if matches!(waiting_permit, Some(Err(_))) {
+            // The frame may not wait, so it gets memory only if that is free now.
+            let bytes = budget.try_acquire_many_owned(permits).ok();
             return Ok(bytes.map(|bytes| Reservation {
                 _bytes: bytes,
                 _long: None,
             }));
         }
 
-        let long = match long {
-            Some(long) => Some(
-                Arc::clone(long)
-                    .acquire_owned()
-                    .await
-                    .map_err(io::Error::other)?,
-            ),
-            None => None,
-        };
+        let mut long_permit = None;
+        if let Some(long_frames) = long_frames {
+            let permit = Arc::clone(long_frames).acquire_owned().await;
+            long_permit = Some(permit.map_err(io::Error::other)?);
+        }
 
-        let bytes = Arc::clone(budget)
+        let bytes = budget
             .acquire_many_owned(permits)
             .await
             .map_err(io::Error::other)?;
         Ok(Some(Reservation {
             _bytes: bytes,
-            _long: long,
+            _long: long_permit,
         }))
     }
 
     async fn read<T: AsyncRead + Unpin + Send>(&self, io: &mut T) -> io::Result<Frame> {
-        let mut head = [0; 4];
-        if io.read(&mut head[..1]).await? == 0 {
+        let mut header = [0; 4];
+        if io.read(&mut header[..1]).await? == 0 {
             return Ok(Frame::Refused);
         }
 
-        io.read_exact(&mut head[1..]).await?;
-        let announced_bytes = u32::from_be_bytes(head);
+        io.read_exact(&mut header[1..]).await?;
+        let announced_bytes = u32::from_be_bytes(header);
         if announced_bytes as usize > self.bounds.frame_max_bytes {
             return Ok(Frame::TooLarge { announced_bytes });
         }
-        let Some(room) = self.room(announced_bytes as usize).await? else {
+        let Some(reservation) = self.room(announced_bytes as usize).await? else {
             return Ok(Frame::Refused);
         };
 
@@ -203,7 +203,7 @@ impl FrameCodec {
         io.read_exact(&mut bytes).await?;
         Ok(Frame::Whole(Received {
             bytes,
-            room: Some(Arc::new(room)),
+            room: Some(Arc::new(reservation)),
         }))
     }
 
@@ -225,11 +225,11 @@ impl FrameCodec {
 
 impl Clone for FrameCodec {
     fn clone(&self) -> Self {
-        let standing = self.standing.clone().or_else(|| locked(&self.hand).take());
+        let quota = self.standing.clone().or_else(|| locked(&self.hand).take());
         Self {
             bounds: self.bounds,
             hand: Arc::clone(&self.hand),
-            standing,
+            standing: quota,
             strangers: Arc::clone(&self.strangers),
             proven: Arc::clone(&self.proven),
         }

@@ -23,12 +23,13 @@ use allod_protocol::model::address::{dial_address, multiaddr};
 use itertools::Itertools;
 use libp2p::{Multiaddr, multiaddr::Protocol, swarm::ConnectionId};
 
-use crate::{DialFailure, OutboundId, limits, names::by_family, reach};
+use crate::{DialFailure, OutboundId, limits, reach, resolver::by_family};
 
 /// An attempt that the engine asked for.
 struct Attempt {
     /// The addresses as the engine gave them.
     given: Vec<String>,
+    /// Whether addresses on this machine may be dialled.
     we_are_local: bool,
     /// The IP addresses of each host name, or `None` during its lookup.
     names: HashMap<String, Option<Vec<IpAddr>>>,
@@ -41,7 +42,7 @@ struct Attempt {
     next_at: Instant,
     won: bool,
     patience: Option<Patience>,
-    /// Whether a dial of this round took as long as its patience says.
+    /// Whether a dial of this round has stalled.
     has_stalled: bool,
 }
 
@@ -54,21 +55,21 @@ struct Patience {
 }
 
 impl Attempt {
-    fn new(given: &[String], we_are_local: bool, now: Instant) -> Self {
-        let name = |address: &String| named(address).map(|(name, _)| name);
-        let names = given
+    fn new(addresses: &[String], allows_loopback: bool, now: Instant) -> Self {
+        let host_name = |address: &String| named(address).map(|(host_name, _)| host_name);
+        let names = addresses
             .iter()
-            .filter_map(name)
+            .filter_map(host_name)
             .take(limits::DIAL_ADDRESSES)
-            .map(|name| (name, None))
+            .map(|host_name| (host_name, None))
             .collect();
 
         // A name that comes first gets a head start. Otherwise a stranger at an old address would
         // always answer before it.
-        let is_led_by_name = given.first().and_then(name).is_some();
+        let is_led_by_name = addresses.first().and_then(host_name).is_some();
         let mut attempt = Self {
-            given: given.to_vec(),
-            we_are_local,
+            given: addresses.to_vec(),
+            we_are_local: allows_loopback,
             names,
             names_until: now + limits::LOOKUP_TIMEOUT,
             tried: Vec::new(),
@@ -89,50 +90,43 @@ impl Attempt {
 
     /// Queues the addresses that are known so far and have not been tried.
     fn line_up(&mut self) {
-        let spelled_out = |address: &String, most: usize| {
-            let Some((name, read)) = named(address) else {
-                return vec![address.clone()];
-            };
+        // A few addresses of each name take its place in the list, and the rest goes to the end.
+        let mut known = self.expand_names(limits::NAME_ADDRESSES_PER_FAMILY);
+        known.extend(self.expand_names(usize::MAX));
 
-            let at = |ip: &IpAddr| {
-                let host = match *ip {
-                    IpAddr::V4(ip) => Host::Ip4(ip),
-                    IpAddr::V6(ip) => Host::Ip6(ip),
-                };
-                multiaddr(&DialAddress {
-                    host,
-                    ..read.clone()
-                })
-            };
-
-            let families = self
-                .names
-                .get(&name)
-                .into_iter()
-                .flatten()
-                .flat_map(|found| by_family(found));
-            families
-                .flat_map(|family| family.iter().take(most))
-                .map(at)
-                .collect()
-        };
-
-        let up_to = |most| {
-            self.given
-                .iter()
-                .flat_map(move |address| spelled_out(address, most))
-        };
-        let known: Vec<String> = up_to(limits::NAME_ADDRESSES_PER_FAMILY)
-            .chain(up_to(usize::MAX))
-            .collect();
-        let untried = ranked(&known, self.we_are_local)
+        self.waiting = ranked(&known, self.we_are_local)
             .into_iter()
-            .filter(|address| !self.tried.contains(address));
-        self.waiting = untried
+            .filter(|address| !self.tried.contains(address))
             .take(limits::DIAL_ADDRESSES.saturating_sub(self.tried.len()))
             .collect();
     }
 
+    /// The attempt's addresses, with each host name replaced by up to `per_family` of its IPv4 and
+    /// of its IPv6 addresses. A name that is not resolved is left out.
+    fn expand_names(&self, per_family: usize) -> Vec<String> {
+        let mut expanded = Vec::new();
+        for address in &self.given {
+            let Some((name, parsed)) = named(address) else {
+                expanded.push(address.clone());
+                continue;
+            };
+            let Some(Some(resolved)) = self.names.get(&name) else {
+                continue;
+            };
+
+            for family in by_family(resolved) {
+                expanded.extend(
+                    family
+                        .iter()
+                        .take(per_family)
+                        .map(|ip| with_ip(&parsed, *ip)),
+                );
+            }
+        }
+        expanded
+    }
+
+    /// The names whose lookup it still waits for.
     fn open_names(&self) -> impl Iterator<Item = &String> {
         self.names
             .iter()
@@ -140,11 +134,30 @@ impl Attempt {
             .map(|(name, _)| name)
     }
 
+    fn has_open_lookup(&self) -> bool {
+        self.open_names().next().is_some()
+    }
+
+    /// Why it failed, once it is over. If its names were resolved and yet nothing was dialled, all
+    /// their addresses were forbidden.
+    fn failure(&self) -> DialFailure {
+        let has_resolved = self
+            .names
+            .values()
+            .flatten()
+            .any(|resolved| !resolved.is_empty());
+        if self.tried.is_empty() && has_resolved {
+            DialFailure::BadAddress
+        } else {
+            DialFailure::Unreachable
+        }
+    }
+
     /// Whether it has no dial, address or lookup left.
     fn is_over(&self) -> bool {
         self.under_way.is_empty()
             && (self.won || self.waiting.is_empty())
-            && self.open_names().next().is_none()
+            && !self.has_open_lookup()
     }
 
     /// Begins another round if this one is over, has stalled, and was not the last.
@@ -164,15 +177,15 @@ impl Attempt {
         }
     }
 
-    /// Whether its next address may be dialled. If it already has a dial in flight, the lower limit
-    /// `beside` applies.
-    fn may_dial(&self, under_way: usize, beside: usize) -> bool {
-        let places = if self.under_way.is_empty() {
+    /// Whether its next address may be dialled while `total_in_flight` dials are under way. If one
+    /// of them is its own, the lower `parallel_limit` applies.
+    fn may_dial(&self, total_in_flight: usize, parallel_limit: usize) -> bool {
+        let limit = if self.under_way.is_empty() {
             limits::PENDING_OUT
         } else {
-            beside
+            parallel_limit
         };
-        !self.won && !self.waiting.is_empty() && under_way < places
+        !self.won && !self.waiting.is_empty() && total_in_flight < limit
     }
 }
 
@@ -187,6 +200,7 @@ pub(super) enum Established {
     Foreign,
 }
 
+/// All open attempts.
 #[derive(Default)]
 pub(super) struct Dialling {
     attempts: HashMap<OutboundId, Attempt>,
@@ -200,14 +214,14 @@ impl Dialling {
         &mut self,
         outbound_id: OutboundId,
         addresses: &[String],
-        we_are_local: bool,
+        allows_loopback: bool,
         now: Instant,
     ) -> Result<(), DialFailure> {
         if addresses.is_empty() {
             return Err(DialFailure::NoAddress);
         }
 
-        let attempt = Attempt::new(addresses, we_are_local, now);
+        let attempt = Attempt::new(addresses, allows_loopback, now);
         if attempt.is_over() {
             return Err(DialFailure::BadAddress);
         }
@@ -232,14 +246,14 @@ impl Dialling {
 
     /// Restarts each open attempt after a network change. Dials in flight continue, since they
     /// can't be cancelled.
-    pub(super) fn restart(&mut self, we_are_local: impl Fn(&[String]) -> bool, now: Instant) {
+    pub(super) fn restart(&mut self, allows_loopback: impl Fn(&[String]) -> bool, now: Instant) {
         for attempt in self.attempts.values_mut().filter(|attempt| !attempt.won) {
-            let under_way = std::mem::take(&mut attempt.under_way);
+            let in_flight = std::mem::take(&mut attempt.under_way);
             let patience = attempt.patience;
             *attempt = Attempt {
-                under_way,
+                under_way: in_flight,
                 patience,
-                ..Attempt::new(&attempt.given, we_are_local(&attempt.given), now)
+                ..Attempt::new(&attempt.given, allows_loopback(&attempt.given), now)
             };
         }
     }
@@ -249,6 +263,7 @@ impl Dialling {
         self.attempts.values().any(|attempt| !attempt.won)
     }
 
+    /// The names whose lookups the attempts wait for.
     pub(super) fn open_names(&self) -> impl Iterator<Item = &String> {
         self.attempts.values().flat_map(Attempt::open_names)
     }
@@ -256,12 +271,12 @@ impl Dialling {
     /// Records the result of a lookup. Call [`Self::take_hopeless`] afterwards.
     pub(super) fn found(&mut self, name: &str, addresses: &[IpAddr], now: Instant) {
         for attempt in self.attempts.values_mut() {
-            let Some(open @ None) = attempt.names.get_mut(name) else {
+            let Some(slot @ None) = attempt.names.get_mut(name) else {
                 continue;
             };
-            *open = Some(addresses.to_vec());
+            *slot = Some(addresses.to_vec());
             attempt.line_up();
-            if attempt.open_names().next().is_none() && attempt.under_way.is_empty() {
+            if !attempt.has_open_lookup() && attempt.under_way.is_empty() {
                 attempt.next_at = now;
             }
         }
@@ -269,36 +284,25 @@ impl Dialling {
 
     /// Drops the lookups that timed out, and ends the attempts that have nothing left to dial.
     pub(super) fn take_hopeless(&mut self, now: Instant) -> Vec<(OutboundId, DialFailure)> {
-        for attempt in self
-            .attempts
-            .values_mut()
-            .filter(|attempt| attempt.names_until <= now)
-        {
-            attempt.names.retain(|_, found| found.is_some());
-        }
-
-        let why = |attempt: &Attempt| {
-            let was_forbidden = attempt.tried.is_empty()
-                && attempt.names.values().flatten().flatten().next().is_some();
-            if was_forbidden {
-                DialFailure::BadAddress
-            } else {
-                DialFailure::Unreachable
+        for attempt in self.attempts.values_mut() {
+            if attempt.names_until <= now {
+                attempt.names.retain(|_, resolved| resolved.is_some());
             }
-        };
+        }
 
         self.attempts
             .extract_if(|_, attempt| attempt.is_over())
-            .map(|(outbound_id, over)| (outbound_id, why(&over)))
+            .map(|(outbound_id, attempt)| (outbound_id, attempt.failure()))
             .collect()
     }
 
     /// Takes the next address that is due.
     pub(super) fn due(&mut self, now: Instant) -> Option<(OutboundId, Multiaddr)> {
-        let under_way = self.by_connection.len();
-        let beside = self.places_beside();
-        let is_ready =
-            |attempt: &Attempt| attempt.may_dial(under_way, beside) && attempt.next_at <= now;
+        let in_flight = self.by_connection.len();
+        let parallel_limit = self.places_beside();
+        let is_ready = |attempt: &Attempt| {
+            attempt.may_dial(in_flight, parallel_limit) && attempt.next_at <= now
+        };
         let ready = self
             .attempts
             .iter_mut()
@@ -307,6 +311,7 @@ impl Dialling {
         // Attempts without a dial in flight come first.
         let (outbound_id, attempt) =
             ready.min_by_key(|(_, attempt)| !attempt.under_way.is_empty())?;
+
         attempt.next_at = now + limits::DIAL_STAGGER;
         let address = attempt.waiting.pop_front()?;
         attempt.tried.push(address.clone());
@@ -316,21 +321,20 @@ impl Dialling {
     /// When to call [`Self::due`] and [`Self::take_hopeless`] again, unless a dial or a lookup ends
     /// sooner.
     pub(super) fn next_at(&self) -> Option<Instant> {
-        let under_way = self.by_connection.len();
-        let beside = self.places_beside();
-        let waits = |attempt: &&Attempt| attempt.may_dial(under_way, beside);
-        let looking_up = self
-            .attempts
-            .values()
-            .filter(|attempt| attempt.open_names().next().is_some());
+        let in_flight = self.by_connection.len();
+        let parallel_limit = self.places_beside();
+
         let dials = self
             .attempts
             .values()
-            .filter(waits)
+            .filter(|attempt| attempt.may_dial(in_flight, parallel_limit))
             .map(|attempt| attempt.next_at);
-        dials
-            .chain(looking_up.map(|attempt| attempt.names_until))
-            .min()
+        let lookups = self
+            .attempts
+            .values()
+            .filter(|attempt| attempt.has_open_lookup())
+            .map(|attempt| attempt.names_until);
+        dials.chain(lookups).min()
     }
 
     /// The total number of dials below which an attempt may dial several addresses in parallel.
@@ -347,7 +351,7 @@ impl Dialling {
         (limits::PENDING_OUT / 2 + begun).min(limits::PENDING_OUT)
     }
 
-    /// Records that a dial was handed to libp2p.
+    /// Records that a dial was passed to libp2p.
     pub(super) fn started(
         &mut self,
         outbound_id: OutboundId,
@@ -370,19 +374,20 @@ impl Dialling {
     ) -> Option<DialFailure> {
         self.by_connection.remove(&connection);
         let attempt = self.attempts.get_mut(&outbound_id)?;
-        if let Some((began, patience)) = attempt.under_way.remove(&connection).zip(attempt.patience)
+        if let Some(began) = attempt.under_way.remove(&connection)
+            && let Some(patience) = attempt.patience
         {
             attempt.has_stalled |= now >= began + patience.stalled_after;
         }
 
         attempt.next_at = now;
         attempt.start_over_if_stalled(now);
-        let over = attempt.is_over();
-        let won = attempt.won;
-        if over {
-            self.attempts.remove(&outbound_id);
+        if !attempt.is_over() {
+            return None;
         }
-        (over && !won).then_some(failure)
+
+        let attempt = self.attempts.remove(&outbound_id)?;
+        if attempt.won { None } else { Some(failure) }
     }
 
     /// The attempt that a failed connection belonged to.
@@ -390,6 +395,7 @@ impl Dialling {
         self.by_connection.get(&connection).copied()
     }
 
+    /// Records a new connection, and returns what it means for its attempt.
     pub(super) fn established(&mut self, connection: ConnectionId) -> Established {
         let Some(outbound_id) = self.by_connection.remove(&connection) else {
             return Established::Foreign;
@@ -399,12 +405,12 @@ impl Dialling {
         };
 
         attempt.under_way.remove(&connection);
-        let first = !std::mem::replace(&mut attempt.won, true);
+        let is_first = !std::mem::replace(&mut attempt.won, true);
         if attempt.under_way.is_empty() {
             self.attempts.remove(&outbound_id);
         }
 
-        if first {
+        if is_first {
             Established::Won(outbound_id)
         } else {
             Established::TooLate
@@ -414,18 +420,30 @@ impl Dialling {
 
 /// The host name of an address that has one, and the whole address.
 fn named(address: &str) -> Option<(String, DialAddress)> {
-    let read = dial_address(address)?;
-    let Host::Dns(name) = &read.host else {
+    let parsed = dial_address(address)?;
+    let Host::Dns(name) = &parsed.host else {
         return None;
     };
-    Some((name.clone(), read))
+    Some((name.clone(), parsed))
+}
+
+/// The multiaddr of `address`, with this IP address in place of its host.
+fn with_ip(address: &DialAddress, ip: IpAddr) -> String {
+    let host = match ip {
+        IpAddr::V4(ip) => Host::Ip4(ip),
+        IpAddr::V6(ip) => Host::Ip6(ip),
+    };
+    multiaddr(&DialAddress {
+        host,
+        ..address.clone()
+    })
 }
 
 /// The addresses that can be dialled, best first and without their peer ids.
-fn ranked(addresses: &[String], we_are_local: bool) -> VecDeque<Multiaddr> {
+fn ranked(addresses: &[String], allows_loopback: bool) -> VecDeque<Multiaddr> {
     let permitted = addresses
         .iter()
-        .filter_map(|address| dialable(&address.parse().ok()?, we_are_local));
+        .filter_map(|address| dialable(&address.parse().ok()?, allows_loopback));
     // The list is cut before it is sorted, or many QUIC addresses would leave no place for TCP.
     let first = permitted.unique().take(limits::DIAL_ADDRESSES);
     first
@@ -436,7 +454,7 @@ fn ranked(addresses: &[String], we_are_local: bool) -> VecDeque<Multiaddr> {
 
 /// Ranks a permitted QUIC or TCP address, and strips its peer id. Returns `None` for any other
 /// address.
-fn dialable(address: &Multiaddr, we_are_local: bool) -> Option<(u8, Multiaddr)> {
+fn dialable(address: &Multiaddr, allows_loopback: bool) -> Option<(u8, Multiaddr)> {
     let mut parts = address.iter();
     let host = parts.next()?;
     let ip = reach::ip(address)?;
@@ -444,15 +462,13 @@ fn dialable(address: &Multiaddr, we_are_local: bool) -> Option<(u8, Multiaddr)> 
     let bare = Multiaddr::empty().with(host).with(transport.clone());
     let (rank, port, bare) = match transport {
         Protocol::Tcp(port) => (1, port, bare),
-        Protocol::Udp(port) => (
-            0,
-            port,
-            bare.with(parts.next().filter(|part| *part == Protocol::QuicV1)?),
-        ),
+        Protocol::Udp(port) if parts.next() == Some(Protocol::QuicV1) => {
+            (0, port, bare.with(Protocol::QuicV1))
+        }
         _ => return None,
     };
 
-    if !reach::may_be_dialled(ip, port, we_are_local) {
+    if !reach::may_be_dialled(ip, port, allows_loopback) {
         return None;
     }
 

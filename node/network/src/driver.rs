@@ -25,18 +25,17 @@ use crate::{
     Channel, DialFailure, Exchange, Link, NetworkCommand, NetworkConfig, NetworkEvent, OutboundId,
     Pacing, RequestFailure, StartError,
     admission::Seats,
-    behaviour,
-    behaviour::Behaviour,
+    behaviour::{self, Behaviour},
     codec::{Frame, Reservation},
     dialling::Dialling,
-    frame_max_bytes, gossip,
-    gossip::EverSubscribed,
+    frame_max_bytes,
+    gossip::{self, EverSubscribed},
     limits,
     links::Links,
-    names::Names,
     outbox::Outbox,
-    ports, reach,
-    reach::Routes,
+    ports,
+    reach::{self, Routes},
+    resolver::Names,
     watch::Watch,
 };
 
@@ -53,6 +52,7 @@ struct Open {
     _room: Option<Arc<Reservation>>,
 }
 
+/// The swarm, with all that is tracked about its links, dials and requests.
 pub(super) struct SwarmLoop {
     swarm: Swarm<Behaviour>,
     outbox: Outbox,
@@ -81,10 +81,11 @@ pub(super) struct SwarmLoop {
     /// answer.
     on_trial: HashMap<Link, Instant>,
     listening: Vec<(ListenerId, Multiaddr)>,
+    /// Our unanswered requests.
     requests: HashMap<(Channel, OutboundRequestId), (OutboundId, Link)>,
     open: HashMap<Exchange, Open>,
     by_request: HashMap<(Channel, InboundRequestId), Exchange>,
-    /// Answers handed to libp2p and not yet on the wire.
+    /// Answers that were passed to libp2p and are not yet on the wire.
     flushing: HashSet<(Channel, InboundRequestId)>,
     last_answer: Option<Instant>,
     last_exchange: u64,
@@ -93,13 +94,20 @@ pub(super) struct SwarmLoop {
     closing: HashMap<Link, Instant>,
 }
 
+/// Whether a port that another program has is an error.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum PortSharing {
+    Exclusive,
+    Shared,
+}
+
 /// Binds the addresses, and spawns the loop on the current runtime.
 pub(super) fn start(
     config: NetworkConfig,
-    seats: Seats,
+    connection_limits: Seats,
     events: mpsc::Sender<NetworkEvent>,
 ) -> Result<mpsc::Sender<NetworkCommand>, StartError> {
-    let driver = SwarmLoop::new(config, seats, events)?;
+    let driver = SwarmLoop::new(config, connection_limits, events)?;
     let (sender, commands) = mpsc::channel(limits::COMMANDS_WAITING);
     tokio::spawn(driver.run(commands));
     Ok(sender)
@@ -108,7 +116,7 @@ pub(super) fn start(
 impl SwarmLoop {
     fn new(
         config: NetworkConfig,
-        seats: Seats,
+        connection_limits: Seats,
         events: mpsc::Sender<NetworkEvent>,
     ) -> Result<Self, StartError> {
         if std::env::var_os("SSLKEYLOGFILE").is_some() {
@@ -116,13 +124,20 @@ impl SwarmLoop {
         }
 
         let subscribed = EverSubscribed::default();
-        let hints = Bucket::full(seats.hints, Instant::now());
-        let mut swarm = behaviour::swarm(&config, seats, subscribed.clone()).map_err(|error| {
-            StartError::Setup {
-                reason: error.to_string(),
-            }
-        })?;
-        let listens_locally = listen(&mut swarm, &config.listen, config.shares_ports)?;
+        let hints = Bucket::full(connection_limits.hints, Instant::now());
+        let mut swarm =
+            behaviour::swarm(&config, connection_limits, subscribed.clone()).map_err(|error| {
+                StartError::Setup {
+                    reason: error.to_string(),
+                }
+            })?;
+        let sharing = if config.shares_ports {
+            PortSharing::Shared
+        } else {
+            PortSharing::Exclusive
+        };
+        let listens_locally = listen(&mut swarm, &config.listen, sharing)?;
+
         let mut driver = Self {
             swarm,
             outbox: Outbox::new(events),
@@ -161,7 +176,9 @@ impl SwarmLoop {
             tokio::select! {
                 event = self.swarm.select_next_some() => self.on_swarm(event),
                 command = commands.recv() => match command {
-                    Some(NetworkCommand::Shutdown { done }) => return self.shut_down(Some(done)).await,
+                    Some(NetworkCommand::Shutdown { done }) => {
+                        return self.shut_down(Some(done)).await;
+                    }
                     Some(command) => self.on_command(command),
                     None => return self.shut_down(None).await,
                 },
@@ -175,17 +192,16 @@ impl SwarmLoop {
         }
     }
 
+    /// Schedules a sweep if one is needed, and returns the earliest deadline.
     fn wake_at(&mut self) -> Option<Instant> {
         if self.sweep_at.is_none() && self.links.need_a_sweep() {
-            self.sweep_at =
-                Some(Instant::now() + (self.pacing.stranger_idle / 4).min(Duration::from_secs(5)));
+            let interval = (self.pacing.stranger_idle / 4).min(Duration::from_secs(5));
+            self.sweep_at = Some(Instant::now() + interval);
         }
-        let timers = [self.sweep_at, self.dialling.next_at(), self.look_at()]
-            .into_iter()
-            .flatten();
-        timers
-            .chain(self.closing.values().chain(self.on_trial.values()).copied())
-            .min()
+
+        let timers = [self.sweep_at, self.dialling.next_at(), self.look_at()];
+        let link_deadlines = self.closing.values().chain(self.on_trial.values()).copied();
+        timers.into_iter().flatten().chain(link_deadlines).min()
     }
 
     fn on_clock(&mut self) {
@@ -196,25 +212,28 @@ impl SwarmLoop {
 
         self.give_up_silent_links(now);
         self.dial_due(now);
-        for (link, _) in self.closing.extract_if(|_, at| *at <= now) {
+        for (link, _) in self.closing.extract_if(|_, deadline| *deadline <= now) {
             if let Some((peer, _)) = self.links.of_link(link) {
                 let _ = self.swarm.disconnect_peer_id(peer);
             }
         }
 
-        if self.sweep_at.take_if(|at| *at <= now).is_some() {
-            let (strangers, heard) = self.links.sweep(now, self.pacing.stranger_idle);
-            for peer in strangers {
-                // This fails only if the peer is already disconnected.
-                let _ = self.swarm.disconnect_peer_id(peer);
-            }
+        if self.sweep_at.take_if(|deadline| *deadline <= now).is_some() {
+            self.sweep_links(now);
+        }
+    }
 
-            for peer in heard {
-                self.swarm
-                    .behaviour_mut()
-                    .gossip
-                    .set_application_score(&peer, 0.0);
-            }
+    /// Disconnects idle strangers, and unmutes the peers whose time is over.
+    fn sweep_links(&mut self, now: Instant) {
+        let (idle_strangers, unmuted) = self.links.sweep(now, self.pacing.stranger_idle);
+        for peer in idle_strangers {
+            // This fails only if the peer is already disconnected.
+            let _ = self.swarm.disconnect_peer_id(peer);
+        }
+
+        let gossip = &mut self.swarm.behaviour_mut().gossip;
+        for peer in unmuted {
+            gossip.set_application_score(&peer, 0.0);
         }
     }
 
@@ -223,29 +242,7 @@ impl SwarmLoop {
             NetworkCommand::Dial {
                 outbound_id,
                 addresses,
-            } => {
-                self.poll_routes();
-                let now = Instant::now();
-                // A change that came before this dial is no reason to repeat it, or to doubt its
-                // link.
-                self.look_for_change(now);
-                let we_are_local = self.may_dial_itself()(&addresses);
-                if let Err(reason) = self
-                    .dialling
-                    .begin(outbound_id, &addresses, we_are_local, now)
-                {
-                    self.dial_failed(outbound_id, reason);
-                } else if self.is_expected_new
-                    && addresses
-                        .iter()
-                        .any(|address| self.expected.contains(address))
-                {
-                    self.is_expected_new = false;
-                    self.dialling
-                        .be_patient(outbound_id, self.pacing.connect_timeout);
-                }
-                self.dial_due(now);
-            }
+            } => self.dial(outbound_id, &addresses),
             NetworkCommand::Request {
                 outbound_id,
                 link,
@@ -261,54 +258,88 @@ impl SwarmLoop {
             }
             NetworkCommand::Answer { exchange, bytes } => self.answer(exchange, bytes),
             NetworkCommand::Refuse { exchange } => drop(self.close_exchange(exchange)),
-            NetworkCommand::Close { link } => {
-                let Some((peer, state)) = self.links.of_link(link) else {
-                    return;
-                };
-                if let Some(until) = state.lingers_until.filter(|until| Instant::now() < *until) {
-                    self.closing.entry(link).or_insert(until);
-                } else {
-                    let _ = self.swarm.disconnect_peer_id(peer);
-                }
-            }
-            NetworkCommand::Publish { topic, bytes } => {
-                if topic >= limits::MAIL_TOPICS || bytes.len() != limits::HINT_BYTES {
-                    debug!(topic, bytes = bytes.len(), "not a hint, not published");
-                    return;
-                }
-                // No subscribers, full queues and duplicates are all normal for a hint.
-                let _ = self
-                    .swarm
-                    .behaviour_mut()
-                    .gossip
-                    .publish(gossip::topic(topic).hash(), bytes);
-            }
+            NetworkCommand::Close { link } => self.close_link(link),
+            NetworkCommand::Publish { topic, bytes } => self.publish_hint(topic, bytes),
             NetworkCommand::Subscribe { topics } => self.subscribe(&topics),
-            NetworkCommand::Protect { link } => {
-                if let Some((peer, state)) = self.links.of_link(link) {
-                    if let Some(from) = state.called_from.take() {
-                        self.outbox.may(NetworkEvent::Reached { from });
-                    }
-                    state.protected = true;
-                    state.used = Instant::now();
-                    let behaviour = self.swarm.behaviour_mut();
-                    behaviour.admission.protect(&peer);
-                    behaviour.session.set_proven(&peer);
-                }
-            }
+            NetworkCommand::Protect { link } => self.protect(link),
             NetworkCommand::Expect { addresses } => {
-                (self.expected, self.is_expected_new) = (addresses, true)
+                self.expected = addresses;
+                self.is_expected_new = true;
             }
             NetworkCommand::Admit { is_open } => {
-                self.swarm.behaviour_mut().admission.is_open = is_open
+                self.swarm.behaviour_mut().admission.is_open = is_open;
             }
-            // The caller may have stopped waiting.
             NetworkCommand::Listen { addresses, done } => {
-                drop(done.send(self.listen_instead(&addresses)))
+                // The caller may have stopped waiting.
+                let _ = done.send(self.listen_instead(&addresses));
             }
             NetworkCommand::Hide => self.hide(),
             NetworkCommand::Shutdown { .. } => unreachable!("the loop takes it first"),
         }
+    }
+
+    fn dial(&mut self, outbound_id: OutboundId, addresses: &[String]) {
+        self.poll_routes();
+        let now = Instant::now();
+        // A change that came before this dial is no reason to repeat it, or to doubt its link.
+        self.look_for_change(now);
+
+        let allows_loopback = self.may_dial_itself()(addresses);
+        let is_pairing = self.is_expected_new
+            && addresses
+                .iter()
+                .any(|address| self.expected.contains(address));
+        if let Err(reason) = self
+            .dialling
+            .begin(outbound_id, addresses, allows_loopback, now)
+        {
+            self.dial_failed(outbound_id, reason);
+        } else if is_pairing {
+            self.is_expected_new = false;
+            self.dialling
+                .be_patient(outbound_id, self.pacing.connect_timeout);
+        }
+
+        self.dial_due(now);
+    }
+
+    /// Disconnects a link's peer, as soon as our last answer has had time to arrive.
+    fn close_link(&mut self, link: Link) {
+        let Some((peer, state)) = self.links.of_link(link) else {
+            return;
+        };
+        if let Some(until) = state.lingers_until.filter(|until| Instant::now() < *until) {
+            self.closing.entry(link).or_insert(until);
+        } else {
+            let _ = self.swarm.disconnect_peer_id(peer);
+        }
+    }
+
+    fn publish_hint(&mut self, topic: u8, bytes: Vec<u8>) {
+        if topic >= limits::MAIL_TOPICS || bytes.len() != limits::HINT_BYTES {
+            debug!(topic, bytes = bytes.len(), "not a hint, not published");
+            return;
+        }
+
+        // No subscribers, full queues and duplicates are all normal for a hint.
+        let hash = gossip::topic(topic).hash();
+        let _ = self.swarm.behaviour_mut().gossip.publish(hash, bytes);
+    }
+
+    /// Lifts the limits for strangers from a peer that has proved itself.
+    fn protect(&mut self, link: Link) {
+        let Some((peer, state)) = self.links.of_link(link) else {
+            return;
+        };
+        if let Some(from) = state.called_from.take() {
+            self.outbox.may(NetworkEvent::Reached { from });
+        }
+
+        state.protected = true;
+        state.used = Instant::now();
+        let behaviour = self.swarm.behaviour_mut();
+        behaviour.admission.protect(&peer);
+        behaviour.session.set_proven(&peer);
     }
 
     /// Whether loopback addresses may be dialled.
@@ -331,19 +362,25 @@ impl SwarmLoop {
         });
     }
 
+    /// Closes all listeners and connections.
     fn hide(&mut self) {
         self.is_hidden = true;
         for (listener, _) in std::mem::take(&mut self.listening) {
             self.swarm.remove_listener(listener);
         }
-        for peer in Vec::from_iter(self.swarm.connected_peers().copied()) {
+
+        let peers: Vec<_> = self.swarm.connected_peers().copied().collect();
+        for peer in peers {
             let _ = self.swarm.disconnect_peer_id(peer);
         }
     }
 
+    /// Listens at these addresses, after [`Self::hide`] or in place of the loopback listeners.
     fn listen_instead(&mut self, addresses: &[String]) -> Result<(), StartError> {
         if self.is_hidden {
-            return listen(&mut self.swarm, addresses, false).map(|_| self.is_hidden = false);
+            listen(&mut self.swarm, addresses, PortSharing::Exclusive)?;
+            self.is_hidden = false;
+            return Ok(());
         }
 
         if !self.listens_locally {
@@ -354,33 +391,31 @@ impl SwarmLoop {
 
         // While a loopback listener has a port, the system refuses the wildcard address at that
         // port. So that listener stays, and each interface gets its own.
-        let mut former = self.listening.clone();
-        let mut wanted = Vec::new();
+        let mut obsolete = self.listening.clone();
+        let mut new_addresses = Vec::new();
         for address in addresses {
-            let parsed = address.parse::<Multiaddr>().ok();
-            let overlaps = |own: &Multiaddr| {
-                parsed
-                    .as_ref()
-                    .is_some_and(|parsed| ports::covers(parsed, own))
-            };
-            if let Some(wildcard) = &parsed
-                && self.listening.iter().any(|(_, own)| overlaps(own))
+            if let Ok(wildcard) = address.parse::<Multiaddr>()
+                && self
+                    .listening
+                    .iter()
+                    .any(|(_, own)| ports::covers(&wildcard, own))
             {
-                wanted.extend(reach::on_each_interface(wildcard));
+                new_addresses.extend(reach::on_each_interface(&wildcard));
+                obsolete.retain(|(_, own)| !ports::covers(&wildcard, own));
             } else {
-                wanted.push(address.clone());
+                new_addresses.push(address.clone());
             }
-            former.retain(|(_, own)| !overlaps(own));
         }
 
-        self.listens_locally = listen(&mut self.swarm, &wanted, false)?;
-        for (listener, _) in former {
+        self.listens_locally = listen(&mut self.swarm, &new_addresses, PortSharing::Exclusive)?;
+        for (listener, _) in obsolete {
             self.swarm.remove_listener(listener);
         }
         Ok(())
     }
 
-    /// Hands every name to the resolver, and every address that is due to libp2p.
+    /// Reports the attempts that are exhausted, starts the lookups, and dials each address that is
+    /// due.
     fn dial_due(&mut self, now: Instant) {
         for (outbound_id, reason) in self.dialling.take_hopeless(now) {
             self.dial_failed(outbound_id, reason);
@@ -431,6 +466,7 @@ impl SwarmLoop {
         }
     }
 
+    /// Sends a request, if the link exists and has capacity for it.
     fn request(
         &mut self,
         outbound_id: OutboundId,
@@ -492,6 +528,7 @@ impl SwarmLoop {
         Some(open)
     }
 
+    /// Subscribes to these topics and to no others. A node that forwards hints subscribes to all.
     fn subscribe(&mut self, topics: &[u8]) {
         let gossip = &mut self.swarm.behaviour_mut().gossip;
         for number in 0..limits::MAIL_TOPICS {
@@ -511,30 +548,8 @@ impl SwarmLoop {
     async fn shut_down(mut self, done: Option<oneshot::Sender<()>>) {
         self.open.clear();
         self.by_request.clear();
-        let lingers_until = self.last_answer.map(|at| at + limits::SHUTDOWN_LINGER);
-        let flushed = async {
-            while !self.flushing.is_empty() {
-                let event = self.swarm.select_next_some().await;
-                self.note_flushed(&event);
-            }
 
-            // libp2p reports an answer as sent once it is buffered, and closing the connection
-            // would discard the buffer.
-            while lingers_until.is_some_and(|until| Instant::now() < until) {
-                tokio::select! {
-                    _ = self.swarm.select_next_some() => {}
-                    () = sleep_until(lingers_until) => {}
-                }
-            }
-
-            // Listeners are removed only now, since QUIC connections end with theirs.
-            self.hide();
-            while self.swarm.network_info().num_peers() > 0 {
-                self.swarm.select_next_some().await;
-            }
-        };
-
-        if tokio::time::timeout(limits::SHUTDOWN_GRACE, flushed)
+        if tokio::time::timeout(limits::SHUTDOWN_GRACE, self.flush_and_disconnect())
             .await
             .is_err()
         {
@@ -547,6 +562,31 @@ impl SwarmLoop {
             let _ = done.send(());
         }
     }
+
+    async fn flush_and_disconnect(&mut self) {
+        while !self.flushing.is_empty() {
+            let event = self.swarm.select_next_some().await;
+            self.note_flushed(&event);
+        }
+
+        // libp2p reports an answer as sent once it is buffered, and closing the connection would
+        // discard the buffer.
+        let lingers_until = self
+            .last_answer
+            .map(|answered_at| answered_at + limits::SHUTDOWN_LINGER);
+        while lingers_until.is_some_and(|until| Instant::now() < until) {
+            tokio::select! {
+                _ = self.swarm.select_next_some() => {}
+                () = sleep_until(lingers_until) => {}
+            }
+        }
+
+        // Listeners are removed only now, since QUIC connections end with theirs.
+        self.hide();
+        while self.swarm.network_info().num_peers() > 0 {
+            self.swarm.select_next_some().await;
+        }
+    }
 }
 
 /// Listens at all of these addresses, or at none of them. Returns whether they are all local to
@@ -554,19 +594,23 @@ impl SwarmLoop {
 fn listen(
     swarm: &mut Swarm<Behaviour>,
     addresses: &[String],
-    shares_ports: bool,
+    sharing: PortSharing,
 ) -> Result<bool, StartError> {
-    let bad = |address: &String| StartError::BadAddress {
+    let bad_address = |address: &String| StartError::BadAddress {
         address: address.clone(),
     };
-    let parsed = addresses
-        .iter()
-        .map(|address| address.parse::<Multiaddr>().map_err(|_| bad(address)));
+    let parsed = addresses.iter().map(|address| {
+        address
+            .parse::<Multiaddr>()
+            .map_err(|_| bad_address(address))
+    });
     let parsed = parsed.collect::<Result<Vec<_>, _>>()?;
 
     // All ports are checked before any is bound, or our own listeners would look like conflicts.
     for (address, parsed) in addresses.iter().zip(&parsed) {
-        if !shares_ports && let Some(port) = ports::taken(parsed) {
+        if sharing == PortSharing::Exclusive
+            && let Some(port) = ports::taken(parsed)
+        {
             return Err(StartError::PortTaken {
                 address: address.clone(),
                 port,
@@ -583,7 +627,7 @@ fn listen(
                     swarm.remove_listener(listener);
                 }
                 return Err(match error {
-                    TransportError::MultiaddrNotSupported(_) => bad(address),
+                    TransportError::MultiaddrNotSupported(_) => bad_address(address),
                     TransportError::Other(error) => StartError::Listen {
                         address: address.clone(),
                         reason: error.to_string(),
@@ -595,9 +639,9 @@ fn listen(
     Ok(parsed.iter().all(reach::is_local))
 }
 
-async fn sleep_until(at: Option<Instant>) {
-    match at {
-        Some(at) => tokio::time::sleep_until(at.into()).await,
+async fn sleep_until(deadline: Option<Instant>) {
+    match deadline {
+        Some(deadline) => tokio::time::sleep_until(deadline.into()).await,
         None => std::future::pending().await,
     }
 }

@@ -49,7 +49,7 @@ impl Exchanges {
         timeout: Duration,
     ) -> Self {
         let codec = FrameCodec::new(bounds);
-        let hand = Arc::clone(&codec.hand);
+        let next_quota = Arc::clone(&codec.hand);
         let config = rr::Config::default()
             .with_request_timeout(timeout)
             .with_max_concurrent_streams(streams);
@@ -57,7 +57,7 @@ impl Exchanges {
         let inner = Inner::with_codec(codec, protocols, config);
         Self {
             inner,
-            hand,
+            hand: next_quota,
             own_bytes: bounds.own_bytes,
             peers: HashMap::new(),
         }

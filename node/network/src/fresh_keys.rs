@@ -67,9 +67,11 @@ where
         let dial = (self.make)(&Keypair::generate_ed25519()).dial(address, options)?;
         // Our own id is left as it is, so that libp2p notices a node that dials itself.
         let own = self.own;
-        Ok(dial
-            .map_ok(move |(peer, muxer)| (if peer == own { own } else { PeerId::random() }, muxer))
-            .boxed())
+        let anonymize = move |(peer, muxer)| {
+            let id = if peer == own { own } else { PeerId::random() };
+            (id, muxer)
+        };
+        Ok(dial.map_ok(anonymize).boxed())
     }
 
     fn poll(

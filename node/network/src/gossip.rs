@@ -34,17 +34,22 @@ pub(super) type Gossip = Behaviour<HintsOnly, WhitelistSubscriptionFilter>;
 /// threshold of -80.
 pub(super) const FLOOD_SCORE: f64 = -9.0;
 
+/// The topic with this number, which is below [`limits::MAIL_TOPICS`].
 pub(super) fn topic(number: u8) -> IdentTopic {
     IdentTopic::new(format!("/allod/mail/{number:02}"))
 }
 
+/// The inverse of [`topic`].
 pub(super) fn topic_number(hash: &TopicHash) -> Option<u8> {
     let digits = hash.as_str().strip_prefix("/allod/mail/")?;
-    let plain = digits.len() == 2 && digits.bytes().all(|byte| byte.is_ascii_digit());
+    let is_two_digits = digits.len() == 2 && digits.bytes().all(|byte| byte.is_ascii_digit());
+    if !is_two_digits {
+        return None;
+    }
     digits
         .parse()
         .ok()
-        .filter(|&number| plain && number < limits::MAIL_TOPICS)
+        .filter(|&number| number < limits::MAIL_TOPICS)
 }
 
 /// A bit set of the topics that this node has subscribed to since it started.
@@ -67,8 +72,8 @@ pub(super) struct HintsOnly(EverSubscribed);
 
 impl DataTransform for HintsOnly {
     fn inbound_transform(&self, raw: RawMessage) -> Result<Message, io::Error> {
-        let ours = topic_number(&raw.topic).is_some_and(|number| self.0.contains(number));
-        if !ours || raw.data.len() != limits::HINT_BYTES {
+        let is_subscribed = topic_number(&raw.topic).is_some_and(|number| self.0.contains(number));
+        if !is_subscribed || raw.data.len() != limits::HINT_BYTES {
             return Err(io::ErrorKind::InvalidData.into());
         }
         Ok(Message {
@@ -141,6 +146,7 @@ pub(super) fn gossip(subscribed: EverSubscribed) -> Result<Gossip, String> {
         .max_transmit_size(limits::GOSSIP_RPC_MAX_BYTES)
         .connection_handler_queue_len(limits::GOSSIP_QUEUE_MESSAGES)
         .flood_publish(true);
+
     let topics: HashSet<TopicHash> = (0..limits::MAIL_TOPICS)
         .map(|number| topic(number).hash())
         .collect();
@@ -154,6 +160,7 @@ pub(super) fn gossip(subscribed: EverSubscribed) -> Result<Gossip, String> {
     let transform = HintsOnly(subscribed);
     let mut gossip =
         Gossip::new_with_subscription_filter_and_transform(authorship, config, filter, transform)?;
+
     let (parameters, thresholds) = score_parameters();
     gossip.with_peer_score(parameters, thresholds)?;
     Ok(gossip)

@@ -44,10 +44,10 @@ mod fresh_keys;
 mod gossip;
 pub mod limits;
 mod links;
-mod names;
 mod outbox;
 pub mod ports;
 mod reach;
+mod resolver;
 pub mod router;
 mod streams;
 #[cfg(test)]
@@ -192,7 +192,7 @@ pub enum NetworkCommand {
     /// them. Their next dial is repeated if the other side accepts the connection and is too busy
     /// for the handshake.
     Expect { addresses: Vec<String> },
-    /// Whether new connections of others are taken. One that is not fails its dial, which goes on
+    /// Whether new incoming connections are accepted. A rejected one fails its dial, which goes on
     /// to the next address.
     Admit { is_open: bool },
     /// Replaces the loopback listeners by these addresses. If binding fails, the old listeners
@@ -201,8 +201,8 @@ pub enum NetworkCommand {
         addresses: Vec<String>,
         done: oneshot::Sender<Result<(), StartError>>,
     },
-    /// Closes the listeners and all connections, until the next `Listen`. The listen addresses stay
-    /// as they were told.
+    /// Closes the listeners and all connections, until the next `Listen`. No change of the listen
+    /// addresses is reported.
     Hide,
     /// Flushes answers and closes all connections, then signals `done`.
     Shutdown { done: oneshot::Sender<()> },
@@ -257,11 +257,13 @@ pub struct NetworkConfig {
 pub enum StartError {
     /// QUIC would write the secrets of every connection to the file that the variable names.
     #[error(
-        "SSLKEYLOGFILE is set: the secrets of every connection would be written to that file; unset it"
+        "SSLKEYLOGFILE is set: the secrets of every connection would be written to that file; \
+         unset it"
     )]
     SecretsWouldBeLogged,
     #[error(
-        "{address:?} is not an address to listen on: use /ip4/ADDRESS/tcp/PORT or /ip4/ADDRESS/udp/PORT/quic-v1"
+        "{address:?} is not an address to listen on: use /ip4/ADDRESS/tcp/PORT or \
+         /ip4/ADDRESS/udp/PORT/quic-v1"
     )]
     BadAddress { address: String },
     #[error("cannot listen on {address}: another program has port {port}")]

@@ -345,7 +345,7 @@ mod tests {
         include_str!("driver/change.rs"),
         include_str!("gossip.rs"),
         include_str!("links.rs"),
-        include_str!("names.rs"),
+        include_str!("resolver.rs"),
         include_str!("outbox.rs"),
         include_str!("streams.rs"),
         include_str!("tests/hints.rs"),

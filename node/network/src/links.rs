@@ -13,9 +13,19 @@ use libp2p::PeerId;
 
 use crate::{Link, limits};
 
+/// What is tracked about one connected peer.
+const HINT_PACE: Pace = Pace {
+    burst: limits::HINTS_BURST,
+    per_second: limits::HINTS_PER_SECOND,
+};
+const REQUEST_PACE: Pace = Pace {
+    burst: limits::STRANGER_REQUESTS_BURST,
+    per_second: limits::STRANGER_REQUESTS_PER_SECOND,
+};
+
 pub(super) struct LinkState {
     pub(super) link: Link,
-    /// Whether the engine was told of this link. While the engine is far behind, strangers are
+    /// Whether the engine was notified of this link. While the engine is far behind, strangers are
     /// closed unannounced.
     pub(super) announced: bool,
     pub(super) protected: bool,
@@ -43,6 +53,7 @@ impl LinkState {
     }
 }
 
+/// The connected peers, by peer id and by link.
 #[derive(Default)]
 pub(super) struct Links {
     by_peer: HashMap<PeerId, LinkState>,
@@ -51,12 +62,14 @@ pub(super) struct Links {
 }
 
 impl Links {
-    pub(super) fn add(&mut self, peer: PeerId, announced: bool, now: Instant) -> Link {
+    /// Creates the link of a stranger, and returns its number.
+    pub(super) fn add(&mut self, peer: PeerId, is_announced: bool, now: Instant) -> Link {
         self.last += 1;
         let link = Link(self.last);
+
         let state = LinkState {
             link,
-            announced,
+            announced: is_announced,
             protected: false,
             called_from: None,
             requests: 0,
@@ -64,22 +77,11 @@ impl Links {
             used: now,
             lingers_until: None,
             is_doubted: false,
-            hints: Bucket::full(
-                Pace {
-                    burst: limits::HINTS_BURST,
-                    per_second: limits::HINTS_PER_SECOND,
-                },
-                now,
-            ),
-            asks: Bucket::full(
-                Pace {
-                    burst: limits::STRANGER_REQUESTS_BURST,
-                    per_second: limits::STRANGER_REQUESTS_PER_SECOND,
-                },
-                now,
-            ),
+            hints: Bucket::full(HINT_PACE, now),
+            asks: Bucket::full(REQUEST_PACE, now),
             silent_until: None,
         };
+
         self.by_peer.insert(peer, state);
         self.by_link.insert(link, peer);
         link
@@ -115,19 +117,18 @@ impl Links {
 
     /// Unmutes the peers whose time is over. Returns the idle strangers and the unmuted peers.
     pub(super) fn sweep(&mut self, now: Instant, idle: Duration) -> (Vec<PeerId>, Vec<PeerId>) {
-        let strangers = self
-            .by_peer
-            .iter()
-            .filter(|(_, state)| state.is_idle_stranger(now, idle));
-        let strangers = strangers.map(|(peer, _)| *peer).collect();
-        let mut heard = Vec::new();
+        let mut idle_strangers = Vec::new();
+        let mut unmuted = Vec::new();
         for (peer, state) in &mut self.by_peer {
+            if state.is_idle_stranger(now, idle) {
+                idle_strangers.push(*peer);
+            }
             if state.silent_until.take_if(|until| *until <= now).is_some() {
                 state.hints.forgive();
-                heard.push(*peer);
+                unmuted.push(*peer);
             }
         }
-        (strangers, heard)
+        (idle_strangers, unmuted)
     }
 }
 

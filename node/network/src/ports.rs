@@ -20,6 +20,7 @@ use crate::StartError;
 /// ephemeral range.
 const OWN_PORTS: std::ops::Range<u16> = 10_000..32_000;
 
+/// The socket address and the socket type that a multiaddr names.
 fn bound(address: &Multiaddr) -> Option<(SocketAddr, Type)> {
     let ip = crate::reach::ip(address)?;
     match address.iter().nth(1)? {
@@ -29,35 +30,38 @@ fn bound(address: &Multiaddr) -> Option<(SocketAddr, Type)> {
     }
 }
 
-fn bind_alone(at: SocketAddr, kind: Type) -> io::Result<()> {
-    let socket = Socket::new(Domain::for_address(at), kind, None)?;
-    if at.is_ipv6() {
+fn bind_alone(socket_address: SocketAddr, kind: Type) -> io::Result<()> {
+    let socket = Socket::new(Domain::for_address(socket_address), kind, None)?;
+    if socket_address.is_ipv6() {
         socket.set_only_v6(true)?;
     }
     if kind == Type::STREAM && allod_platform::REUSES_ADDRESS {
         // Like the listener, this ignores connections in TIME_WAIT.
         socket.set_reuse_address(true)?;
     }
-    socket.bind(&at.into())
+    socket.bind(&socket_address.into())
 }
 
 /// Whether a listener at the wildcard address would also accept connections to the other.
 pub(super) fn covers(wildcard: &Multiaddr, other: &Multiaddr) -> bool {
-    let Some((all, kind)) = bound(wildcard) else {
+    let Some((broad, kind)) = bound(wildcard) else {
         return false;
     };
-    let Some((one, other_kind)) = bound(other) else {
+    let Some((narrow, other_kind)) = bound(other) else {
         return false;
     };
-    all.ip().is_unspecified()
-        && (all.is_ipv4(), all.port(), kind) == (one.is_ipv4(), one.port(), other_kind)
+    broad.ip().is_unspecified()
+        && broad.is_ipv4() == narrow.is_ipv4()
+        && broad.port() == narrow.port()
+        && kind == other_kind
 }
 
 /// The port of this address, if another program has it.
 pub(super) fn taken(address: &Multiaddr) -> Option<u16> {
-    let (at, kind) = bound(address).filter(|(at, _)| at.port() != 0)?;
-    let refused = bind_alone(at, kind).err()?;
-    (refused.kind() == io::ErrorKind::AddrInUse).then_some(at.port())
+    let (socket_address, kind) =
+        bound(address).filter(|(socket_address, _)| socket_address.port() != 0)?;
+    let error = bind_alone(socket_address, kind).err()?;
+    (error.kind() == io::ErrorKind::AddrInUse).then_some(socket_address.port())
 }
 
 /// Checks that this machine could listen at an address if its port were free, without using that
@@ -66,26 +70,28 @@ pub(super) fn taken(address: &Multiaddr) -> Option<u16> {
 /// # Errors
 /// If the address has no supported form, or names an IP address that this machine lacks.
 pub fn confirm(address: &str) -> Result<(), StartError> {
-    let is_supported = |parsed: &Multiaddr| {
-        let rest = Vec::from_iter(parsed.iter().skip(1));
-        matches!(
-            rest[..],
-            [Protocol::Tcp(_)] | [Protocol::Udp(_), Protocol::QuicV1]
-        )
-    };
-    let place = address
-        .parse()
-        .ok()
-        .filter(is_supported)
-        .as_ref()
-        .and_then(bound);
-    let (at, kind) = place.ok_or_else(|| StartError::BadAddress {
-        address: address.to_owned(),
-    })?;
-    bind_alone(SocketAddr::new(at.ip(), 0), kind).map_err(|error| StartError::Listen {
+    let parsed = address.parse().ok().filter(is_supported);
+    let (socket_address, kind) =
+        parsed
+            .as_ref()
+            .and_then(bound)
+            .ok_or_else(|| StartError::BadAddress {
+                address: address.to_owned(),
+            })?;
+
+    bind_alone(SocketAddr::new(socket_address.ip(), 0), kind).map_err(|error| StartError::Listen {
         address: address.to_owned(),
         reason: error.to_string(),
     })
+}
+
+/// Whether the host is followed by TCP or by QUIC, and by nothing else.
+fn is_supported(address: &Multiaddr) -> bool {
+    let transport: Vec<_> = address.iter().skip(1).collect();
+    matches!(
+        transport[..],
+        [Protocol::Tcp(_)] | [Protocol::Udp(_), Protocol::QuicV1]
+    )
 }
 
 /// Leaves out the QUIC addresses if this system can't start QUIC, so that TCP serves alone. If none
@@ -95,14 +101,13 @@ pub fn servable(addresses: Vec<String>) -> Vec<String> {
     without_quic_unless(addresses, quic_starts)
 }
 
-fn without_quic_unless(addresses: Vec<String>, starts: fn() -> bool) -> Vec<String> {
-    let others = Vec::from_iter(
-        addresses
-            .iter()
-            .filter(|address| !address.contains("/quic-v1"))
-            .cloned(),
-    );
-    if others.is_empty() || others.len() == addresses.len() || starts() {
+fn without_quic_unless(addresses: Vec<String>, quic_works: fn() -> bool) -> Vec<String> {
+    let others: Vec<String> = addresses
+        .iter()
+        .filter(|address| !address.contains("/quic-v1"))
+        .cloned()
+        .collect();
+    if others.is_empty() || others.len() == addresses.len() || quic_works() {
         return addresses;
     }
 
@@ -113,11 +118,11 @@ fn without_quic_unless(addresses: Vec<String>, starts: fn() -> bool) -> Vec<Stri
 /// QUIC needs socket options that Wine and some older systems lack. Without a loopback interface
 /// that can't be tried.
 fn quic_starts() -> bool {
-    let here = Multiaddr::from(Ipv4Addr::LOCALHOST)
+    let loopback = Multiaddr::from(Ipv4Addr::LOCALHOST)
         .with(Protocol::Udp(0))
         .with(Protocol::QuicV1);
     let mut quic = quic::tokio::Transport::new(quic::Config::new(&Keypair::generate_ed25519()));
-    quic.listen_on(ListenerId::next(), here).is_ok()
+    quic.listen_on(ListenerId::next(), loopback).is_ok()
         || bind_alone((Ipv4Addr::LOCALHOST, 0).into(), Type::DGRAM).is_err()
 }
 
@@ -126,36 +131,39 @@ fn quic_starts() -> bool {
 #[must_use]
 pub fn free(rng: &mut dyn CryptoRng) -> u16 {
     const TRIES: usize = 100;
-    let is_free = |port: &u16| {
-        let everywhere = [
-            IpAddr::from(Ipv4Addr::UNSPECIFIED),
-            Ipv6Addr::UNSPECIFIED.into(),
-        ];
-        let all = everywhere
-            .into_iter()
-            .flat_map(|ip| [Type::STREAM, Type::DGRAM].map(|kind| (ip, kind)));
-        let mut refused =
-            all.filter_map(|(ip, kind)| bind_alone(SocketAddr::new(ip, *port), kind).err());
-
-        // Windows denies the ports that it has set aside. A system without IPv6 refuses for another
-        // reason.
-        !refused.any(|error| {
-            matches!(
-                error.kind(),
-                io::ErrorKind::AddrInUse | io::ErrorKind::PermissionDenied
-            )
-        })
-    };
     let width = u32::from(OWN_PORTS.end - OWN_PORTS.start);
-    let mut drawn = || {
+    let mut draw = || {
         OWN_PORTS.start + u16::try_from(rng.next_u32() % width).expect("ports have sixteen bits")
     };
-    let first = drawn();
+
+    let first = draw();
     std::iter::once(first)
-        .chain(std::iter::repeat_with(drawn))
+        .chain(std::iter::repeat_with(draw))
         .take(TRIES)
-        .find(is_free)
+        .find(|port| is_free(*port))
         .unwrap_or(first)
+}
+
+/// Whether a port is free for TCP and UDP, on IPv4 and IPv6.
+fn is_free(port: u16) -> bool {
+    for ip in [
+        IpAddr::from(Ipv4Addr::UNSPECIFIED),
+        Ipv6Addr::UNSPECIFIED.into(),
+    ] {
+        for kind in [Type::STREAM, Type::DGRAM] {
+            // Windows denies the ports that it has set aside. A system without IPv6 fails for
+            // another reason.
+            if let Err(error) = bind_alone(SocketAddr::new(ip, port), kind)
+                && matches!(
+                    error.kind(),
+                    io::ErrorKind::AddrInUse | io::ErrorKind::PermissionDenied
+                )
+            {
+                return false;
+            }
+        }
+    }
+    true
 }
 
 #[cfg(test)]

@@ -54,15 +54,20 @@ impl Reach {
     /// Guesses a host name's scope from its form. It is not looked up, since it may resolve
     /// differently for others.
     fn of_name(name: &str) -> Self {
-        match (name.parse(), name.rsplit_once('.')) {
-            (Ok(address), _) => Self::of(address),
-            _ if name.rsplit('.').next() == Some("localhost") => Self::Machine,
-            (_, None | Some((_, "local" | "internal" | "lan" | "arpa"))) => Self::Network,
-            _ => Self::World,
+        if let Ok(address) = name.parse() {
+            return Self::of(address);
+        }
+
+        match name.rsplit_once('.') {
+            Some((_, "localhost")) => Self::Machine,
+            None if name == "localhost" => Self::Machine,
+            None | Some((_, "local" | "internal" | "lan" | "arpa")) => Self::Network,
+            Some(_) => Self::World,
         }
     }
 }
 
+/// The IP address with which a multiaddr begins.
 pub(super) fn ip(address: &Multiaddr) -> Option<IpAddr> {
     match address.iter().next()? {
         Protocol::Ip4(address) => Some(address.into()),
@@ -107,13 +112,13 @@ fn is_in_network(own: &IfAddr, other: IpAddr) -> bool {
 #[must_use]
 pub fn only_here(addresses: &[String]) -> bool {
     // A link-local address is useless without the name of an interface.
-    !reaches(addresses).any(|reach| matches!(reach, Reach::Network | Reach::World))
+    !reaches(addresses).any(|scope| matches!(scope, Reach::Network | Reach::World))
 }
 
 /// Whether any of these addresses is routed on the internet. A firewall may still block it.
 #[must_use]
 pub fn any_public(addresses: &[String]) -> bool {
-    reaches(addresses).any(|reach| reach == Reach::World)
+    reaches(addresses).any(|scope| scope == Reach::World)
 }
 
 fn reaches(addresses: &[String]) -> impl Iterator<Item = Reach> {
@@ -128,10 +133,14 @@ fn reaches(addresses: &[String]) -> impl Iterator<Item = Reach> {
 
 /// Expands a wildcard address into each of our addresses of its family that others can dial.
 pub(super) fn on_each_interface(wildcard: &Multiaddr) -> Vec<String> {
-    let own = running()
+    let Some(unspecified) = ip(wildcard) else {
+        return Vec::new();
+    };
+
+    running()
         .into_iter()
-        .filter(|own| ip(wildcard).is_some_and(|all| all.is_ipv4() == own.is_ipv4()));
-    own.filter_map(|own| wildcard.replace(0, |_| Some(own.into())))
+        .filter(|own| own.is_ipv4() == unspecified.is_ipv4())
+        .filter_map(|own| wildcard.replace(0, |_| Some(own.into())))
         .map(|address| address.to_string())
         .collect()
 }
@@ -146,11 +155,11 @@ pub(super) fn running() -> Vec<IpAddr> {
 }
 
 /// Whether we may dial an address that a peer gave us. It must be unicast. Loopback is allowed only
-/// if `we_are_local`, so that a peer can't send us to local services.
-pub(super) fn may_be_dialled(address: IpAddr, port: u16, we_are_local: bool) -> bool {
+/// if `allows_loopback`, so that a peer can't send us to local services.
+pub(super) fn may_be_dialled(address: IpAddr, port: u16, allows_loopback: bool) -> bool {
     match Reach::of(address) {
         Reach::Nobody => false,
-        Reach::Machine => we_are_local && port != 0,
+        Reach::Machine => allows_loopback && port != 0,
         Reach::Line | Reach::Network | Reach::World => port != 0,
     }
 }
@@ -178,6 +187,7 @@ pub(super) fn source_for(destination: IpAddr) -> Option<IpAddr> {
     Some(socket.local_addr().ok()?.ip())
 }
 
+/// The routes by which our own addresses are ranked.
 #[derive(Default, PartialEq)]
 pub(super) struct Routes {
     /// The source addresses of the default routes.
@@ -208,6 +218,7 @@ impl Routes {
         ranked.sorted().map(|(_, address)| address).collect()
     }
 
+    /// The lower the rank, the more widely the address is probably reachable.
     fn rank(&self, address: Option<IpAddr>) -> u8 {
         let Some(address) = address else {
             return u8::MAX;
@@ -232,13 +243,14 @@ impl Routes {
     }
 }
 
-/// Our addresses on the interfaces that are wanted, without those that are link-local in IPv6.
-fn on_interfaces(is_wanted: fn(&Interface) -> bool) -> Vec<IpAddr> {
+/// Our addresses on the interfaces that match a predicate, without those that are link-local in
+/// IPv6.
+fn on_interfaces(predicate: fn(&Interface) -> bool) -> Vec<IpAddr> {
     if_addrs::get_if_addrs()
         .unwrap_or_default()
         .into_iter()
-        .filter(is_wanted)
-        .map(|one| one.ip())
+        .filter(predicate)
+        .map(|interface| interface.ip())
         .collect()
 }
 

@@ -53,32 +53,36 @@ pub enum RouterError {
 /// If no port is forwarded.
 pub async fn forward(listening: &[String]) -> Result<Vec<String>, RouterError> {
     let router = find().await?;
-    let asked = async {
-        let outer = outer_host(router.get_external_ip().await)?;
-        let inner = source_for(router.addr.ip()).ok_or(RouterError::NotListening)?;
-        let mut forwarded = Vec::new();
-        let mut failure = RouterError::NotListening;
-        for own in at_host(listening, inner) {
-            match add(&router, &own, inner).await {
-                Ok(()) => forwarded.push(multiaddr(&DialAddress {
-                    host: outer.clone(),
-                    ..own
-                })),
-                Err(AddPortError::PortInUse) => failure = RouterError::PortTaken,
-                Err(_) => failure = RouterError::Refused,
-            }
-        }
-
-        if forwarded.is_empty() {
-            Err(failure)
-        } else {
-            Ok(forwarded)
-        }
-    };
-
-    tokio::time::timeout(ANSWERS_WITHIN, asked)
+    tokio::time::timeout(ANSWERS_WITHIN, forward_ports(&router, listening))
         .await
         .unwrap_or(Err(RouterError::Silent))
+}
+
+async fn forward_ports(
+    router: &Gateway<Tokio>,
+    listening: &[String],
+) -> Result<Vec<String>, RouterError> {
+    let outer = outer_host(router.get_external_ip().await)?;
+    let inner = source_for(router.addr.ip()).ok_or(RouterError::NotListening)?;
+
+    let mut forwarded = Vec::new();
+    let mut failure = RouterError::NotListening;
+    for own in at_host(listening, inner) {
+        match add(router, &own, inner).await {
+            Ok(()) => forwarded.push(multiaddr(&DialAddress {
+                host: outer.clone(),
+                ..own
+            })),
+            Err(AddPortError::PortInUse) => failure = RouterError::PortTaken,
+            Err(_) => failure = RouterError::Refused,
+        }
+    }
+
+    if forwarded.is_empty() {
+        Err(failure)
+    } else {
+        Ok(forwarded)
+    }
 }
 
 /// Has the router close the ports of addresses that [`forward`] returned, and returns whether it
@@ -88,7 +92,7 @@ pub async fn close(forwarded: &[String]) -> bool {
         return false;
     };
 
-    let asked = async {
+    let removals = async {
         let mut is_closed = true;
         for outer in forwarded.iter().filter_map(|address| dial_address(address)) {
             let removed = router.remove_port(protocol_of(&outer), outer.port).await;
@@ -97,7 +101,7 @@ pub async fn close(forwarded: &[String]) -> bool {
         is_closed
     };
 
-    tokio::time::timeout(ANSWERS_WITHIN, asked)
+    tokio::time::timeout(ANSWERS_WITHIN, removals)
         .await
         .unwrap_or(false)
 }
@@ -110,16 +114,17 @@ async fn find() -> Result<Gateway<Tokio>, RouterError> {
         .map_err(|_| RouterError::Silent)
 }
 
+/// Maps a port to the same port at `inner`, without an expiry if the router supports none.
 async fn add(
     router: &Gateway<Tokio>,
     own: &DialAddress,
     inner: IpAddr,
 ) -> Result<(), AddPortError> {
-    let to = SocketAddr::new(inner, own.port);
-    let for_seconds =
-        |lease_s| router.add_port(protocol_of(own), own.port, to, lease_s, DESCRIPTION);
-    match for_seconds(LEASE_S).await {
-        Err(AddPortError::OnlyPermanentLeasesSupported) => for_seconds(0).await,
+    let target = SocketAddr::new(inner, own.port);
+    let add_with_lease =
+        |lease_s| router.add_port(protocol_of(own), own.port, target, lease_s, DESCRIPTION);
+    match add_with_lease(LEASE_S).await {
+        Err(AddPortError::OnlyPermanentLeasesSupported) => add_with_lease(0).await,
         added => added,
     }
 }
@@ -135,6 +140,7 @@ fn outer_host(answer: Result<IpAddr, GetExternalIpError>) -> Result<Host, Router
     }
 }
 
+/// Those of the listen addresses that are at this IPv4 address.
 fn at_host(listening: &[String], host: IpAddr) -> Vec<DialAddress> {
     let all = listening.iter().filter_map(|address| dial_address(address));
     all.filter(|address| matches!(address.host, Host::Ip4(own) if IpAddr::V4(own) == host))

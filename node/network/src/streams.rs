@@ -55,9 +55,15 @@ impl RateLimits {
         locked(&self.shared)
     }
 
-    pub(super) fn counted<M>(&self, inner: M, peer: PeerId, point: &ConnectedPoint) -> Counted<M> {
+    /// Wraps a connection's muxer, so that its incoming streams are counted.
+    pub(super) fn counted<M>(
+        &self,
+        inner: M,
+        peer: PeerId,
+        endpoint: &ConnectedPoint,
+    ) -> Counted<M> {
         let streams = Bucket::full(self.streams, Instant::now());
-        let subnet = Subnet::of(point.get_remote_address());
+        let subnet = Subnet::of(endpoint.get_remote_address());
         Counted {
             inner,
             peer,
@@ -68,7 +74,8 @@ impl RateLimits {
         }
     }
 
-    /// Whether a peer over the stream rate must be disconnected. If so, its address is penalised.
+    /// Penalises the address of a peer that is over the stream rate, unless the peer is proven.
+    /// Returns whether it must be disconnected.
     fn is_too_many(&self, peer: &PeerId, subnet: Option<Subnet>, now: Instant) -> bool {
         let mut shared = self.lock();
         let is_stranger = !shared.proven.contains(peer);
@@ -81,6 +88,7 @@ impl RateLimits {
     }
 }
 
+/// A muxer that limits the rate of a stranger's incoming streams.
 pub(super) struct Counted<M> {
     inner: M,
     peer: PeerId,
@@ -110,6 +118,7 @@ impl<M: StreamMuxer + Unpin> StreamMuxer for Counted<M> {
         let this = self.get_mut();
         let stream =
             ready!(Pin::new(&mut this.inner).poll_inbound(cx)).map_err(MuxerError::Itself)?;
+
         let now = Instant::now();
         if !this.streams.take(now) && this.rates.is_too_many(&this.peer, this.subnet, now) {
             return Poll::Ready(Err(MuxerError::TooManyStreams));

@@ -19,6 +19,7 @@ use crate::{addresses::Subnet, streams::RateLimits};
 /// How many connections are refused in a row before the task yields.
 const REFUSED_IN_A_ROW: usize = 16;
 
+/// Wraps a transport, and drops the incoming connections that are over the rate limit.
 pub(super) struct Throttle<T> {
     inner: T,
     rates: RateLimits,

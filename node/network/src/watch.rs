@@ -36,17 +36,19 @@ impl Watch {
 
     /// Watches the route to an address too, since it need not be the default one.
     pub(super) fn dialling(&mut self, destination: IpAddr) {
-        let known = self
+        let position = self
             .destinations
             .iter()
             .position(|(known, _)| *known == destination);
-        let known = known.and_then(|place| self.destinations.remove(place));
-        self.destinations
-            .push_front(known.unwrap_or_else(|| (destination, reach::source_for(destination))));
+        let entry = position
+            .and_then(|index| self.destinations.remove(index))
+            .unwrap_or_else(|| (destination, reach::source_for(destination)));
+
+        self.destinations.push_front(entry);
         self.destinations.truncate(limits::WATCHED_DESTINATIONS);
     }
 
-    /// Notes that a dial or a request failed, so the engine is waiting to try again.
+    /// Records that a dial or a request failed, so the engine is waiting to try again.
     pub(super) fn failed(&mut self, now: Instant) {
         self.failed = Some(now);
     }
@@ -57,17 +59,19 @@ impl Watch {
             return false;
         }
 
-        let again =
+        let with_current_source =
             |(destination, _): &(IpAddr, _)| (*destination, reach::source_for(*destination));
-        let seen = Self {
-            destinations: self.destinations.iter().map(again).collect(),
+        let current = Self {
+            destinations: self.destinations.iter().map(with_current_source).collect(),
             ..Self::new(now)
         };
-        let has_changed =
-            seen.own != self.own || seen.out != self.out || seen.destinations != self.destinations;
+
+        let has_changed = current.own != self.own
+            || current.out != self.out
+            || current.destinations != self.destinations;
         *self = Self {
             failed: self.failed,
-            ..seen
+            ..current
         };
         has_changed
     }
@@ -76,7 +80,7 @@ impl Watch {
     pub(super) fn next_at(&self, is_awaited: bool) -> Option<Instant> {
         let failed_lately = self
             .failed
-            .is_some_and(|at| self.looked < at + limits::WATCH_AFTER_FAILURE);
+            .is_some_and(|failed_at| self.looked < failed_at + limits::WATCH_AFTER_FAILURE);
         (is_awaited || failed_lately).then_some(self.looked + limits::WATCH_INTERVAL)
     }
 }

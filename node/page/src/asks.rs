@@ -276,7 +276,7 @@ fn until(ask: &AskJson, sent: Option<&FormData>) -> Markup {
     let peer = &ask.peer;
     let asked = time(&ask.until);
     let shorter = locale().day_ahead(SHORTER_DAYS).to_string();
-    let shorter_at = locale().end_of_day(&shorter).and_then(|end| time(&end));
+    let shorter_at = locale().end_of_day(&shorter);
     let shorter_at = shorter_at.filter(|shorter| asked.is_none_or(|asked| *shorter < asked));
     let typed = |name| sent.map_or("", |sent| sent.one(name));
     let ends = Select::new("until", "page-ask-ends")
@@ -354,12 +354,12 @@ async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResul
         "until"
     });
     if let Some(until) = locale().end_of_day(day) {
-        answer.until = Some(until);
+        answer = answer.until(until);
     } else if sent.one("until") == "day" {
         return ask_again(context, id, &sent, say("page-ask-no-day")).await;
     }
     if ask.mode == Mode::Follow && !sent.has("follow") {
-        answer.mode = Some("once".to_owned());
+        answer = answer.mode(Mode::Once);
     }
     let Err(error) = context.try_call(answer.terms(sent.some("terms"))).await else {
         return lent(context.about(&ask.peer).await, &id).await;

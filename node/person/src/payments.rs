@@ -14,17 +14,15 @@ use allod_app::{
     index::with_index,
     server::{Api, Reply, Routes, bad_parameter, page},
 };
-use allod_core::{
-    failure::NodeRefusal,
-    finance::{
-        Books,
-        sums::{Filter, Flow, Group, INCOME, Line, REFUNDS, Step, Total, categories},
-    },
-    index::Index,
+use allod_core::failure::NodeRefusal;
+use allod_finance::{
+    Books,
+    sums::{Filter, Flow, Group, INCOME, Line, REFUNDS, Step, Total, categories},
 };
 use allod_formats::import::mail;
 use allod_messages::insights::written;
 use allod_protocol::model::refusal::Code;
+use allod_search::Index;
 use itertools::Itertools;
 
 use crate::{

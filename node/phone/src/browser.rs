@@ -83,6 +83,7 @@ thread_local! {
     static SHELL: OnceCell<Shell> = const { OnceCell::new() };
 }
 
+/// Stores the shell for all later calls, and has panics logged to the console.
 pub fn attach(shell: Shell) {
     // The message of a panic might quote a value.
     std::panic::set_hook(Box::new(|panic| {
@@ -97,11 +98,12 @@ fn shell() -> Shell {
         .expect("`start` attaches the shell before anything else")
 }
 
+/// What the shell knows about the browser.
 pub fn describe() -> Browser {
     serde_json::from_str(&shell().describe()).unwrap_or_default()
 }
 
-/// The room that the browser gives the app, if it says.
+/// The storage space that the browser gives the app, if it reports that.
 pub fn space() -> Option<Space> {
     let space = shell().space();
     Some(Space {
@@ -110,10 +112,12 @@ pub fn space() -> Option<Space> {
     })
 }
 
+/// Has the open screen look for changes.
 pub fn news() {
     shell().news();
 }
 
+/// Notifies the shell that the engine has ended for good.
 pub fn stopped() {
     shell().stopped();
 }
@@ -136,7 +140,7 @@ fn call<T: Send + 'static>(
     Box::pin(async { outcome.await.ok().flatten() })
 }
 
-/// Ends when the batch is durable.
+/// Writes a batch to IndexedDB. The future ends when it is durable.
 pub fn commit(batch: &Batch) -> BoxFuture<'static, Result<(), StoreFault>> {
     let keys = batch
         .writes()
@@ -144,7 +148,7 @@ pub fn commit(batch: &Batch) -> BoxFuture<'static, Result<(), StoreFault>> {
         .collect();
     let values = batch
         .writes()
-        .map(|(_, value)| value.map_or(JsValue::NULL, |it| Uint8Array::from(it).into()));
+        .map(|(_, value)| value.map_or(JsValue::NULL, |bytes| Uint8Array::from(bytes).into()));
     let committed = call(
         |shell, _| shell.commit(keys, values.collect()),
         |_| Some(()),
@@ -235,21 +239,27 @@ fn is_this_machine(host: &str) -> bool {
     matches!(host, "localhost" | "127.0.0.1" | "[::1]") || host.ends_with(".localhost")
 }
 
+/// Makes HTTP calls with the browser's `fetch`, to the hosts within this reach.
+/// Whether a host that is no plain IP address may lead into the local network.
+fn is_local_name(host: &str) -> bool {
+    let Some((_, last_label)) = host.rsplit_once('.') else {
+        return true;
+    };
+    // A browser reads a last label that begins with a digit as part of an address, such as `127.1`.
+    let is_numeric = last_label.starts_with(|first: char| first.is_ascii_digit());
+    is_numeric || matches!(last_label, "local" | "localhost")
+}
+
 struct Fetcher(Reach);
 
 impl Fetcher {
-    /// A page can't see the address behind a name. But a name needs a valid certificate, which
-    /// routers and printers lack.
+    /// Whether this URL is within reach. A page can't see the address behind a name. But a name
+    /// needs a valid certificate, which routers and printers lack.
     fn may_call(&self, uri: &Uri) -> bool {
         let host = uri.host().unwrap_or_default().trim_end_matches('.');
         let is_private = match host.trim_matches(['[', ']']).parse::<IpAddr>() {
             Ok(address) => !is_public(address),
-            // A browser reads a last label that begins with a digit as part of an address, such as
-            // `127.1`.
-            Err(_) => host.rsplit_once('.').is_none_or(|(_, last)| {
-                last.starts_with(|first: char| first.is_ascii_digit())
-                    || matches!(last, "local" | "localhost")
-            }),
+            Err(_) => is_local_name(host),
         };
 
         match (uri.scheme_str(), self.0) {
@@ -261,15 +271,13 @@ impl Fetcher {
 }
 
 impl Connection for Fetcher {
-    fn send(
-        &self,
-        HttpCall {
+    fn send(&self, http_call: HttpCall) -> BoxFuture<'_, Result<(u16, Vec<u8>), WebError>> {
+        let HttpCall {
             request,
             within,
             answer_max_bytes,
             ..
-        }: HttpCall,
-    ) -> BoxFuture<'_, Result<(u16, Vec<u8>), WebError>> {
+        } = http_call;
         if !self.may_call(request.uri()) {
             return Box::pin(async { Err(WebError::NotAllowed) });
         }
@@ -283,13 +291,7 @@ impl Connection for Fetcher {
         let body = request.body().as_deref().map(Uint8Array::from);
         let answer = call(
             |shell, signal| shell.http(line, headers, body, answer_max_bytes as f64, signal),
-            |answer| {
-                let answer: Array = answer.dyn_into().ok()?;
-                Some((
-                    answer.get(0).as_f64()? as u16,
-                    Uint8Array::new(&answer.get(1)).to_vec(),
-                ))
-            },
+            parse_http_answer,
         );
 
         Box::pin(async move {
@@ -303,4 +305,12 @@ impl Connection for Fetcher {
 
     /// The browser owns the sockets, and a call ends when its future is dropped.
     fn shut_down(&self) {}
+}
+
+/// Converts the shell's `[status, body]`.
+fn parse_http_answer(answer: JsValue) -> Option<(u16, Vec<u8>)> {
+    let answer: Array = answer.dyn_into().ok()?;
+    let status = answer.get(0).as_f64()? as u16;
+    let body = Uint8Array::new(&answer.get(1)).to_vec();
+    Some((status, body))
 }

@@ -3,8 +3,8 @@
 //!
 //! Rows are read from a copy in memory, which is changed after each commit. If a commit fails, the
 //! engine is dropped with its effects, since its memory may be ahead of what is stored. Markets are
-//! the only way out, so every dial of an address fails at once. While the browser has little room
-//! left, peers are held to a small quota, so that she can still take back.
+//! the only way out, so every dial of an address fails at once. While the browser has little space
+//! left, peers are held to a small quota, so that the person can still revoke.
 
 use std::{
     collections::{HashMap, VecDeque},
@@ -50,8 +50,10 @@ use crate::{
 /// The longest sleep. A phone's timers stop while its screen is off.
 const SLEEP_MAX: Duration = Duration::from_secs(30);
 
+/// The channel on which a caller waits for the outcome of its order.
 pub type Reply<T> = oneshot::Sender<Result<T, Failure>>;
 
+/// A request to the driver.
 pub enum Order {
     Command(AnyCommand, Reply<Answer<AnyOutput>>),
     /// Starts an engine, unless one runs.
@@ -83,6 +85,7 @@ struct Running<'d> {
     storage: DiskWatch,
 }
 
+/// The wall clock's time, and how long ago `began` was.
 pub fn now(began: Instant) -> Now {
     Now {
         wall: time_text::now(),
@@ -100,7 +103,7 @@ impl Driver {
                         break;
                     }
                 }
-                Order::Command(_, told) => drop(told.send(Err(Refusal::Locked {}.into()))),
+                Order::Command(_, reply) => drop(reply.send(Err(Refusal::Locked {}.into()))),
                 Order::RemovePassphrase(done) => drop(done.send(Err(Refusal::Locked {}.into()))),
                 Order::Lock(done) => drop(done.send(Ok(()))),
                 Order::Wake => {}
@@ -111,7 +114,7 @@ impl Driver {
         browser::stopped();
     }
 
-    /// Runs one engine until it is locked.
+    /// Runs one engine until it is locked. `done` is answered as soon as it runs.
     async fn serve(
         &mut self,
         vault: Vault,
@@ -131,20 +134,16 @@ impl Driver {
                     return Ok(());
                 }
             };
-        let (courier, errands) = mpsc::unbounded_channel();
-        let (events_in, mut events) = mpsc::channel(EVENTS_WAITING);
 
-        BROWSER.spawn(Box::pin(courier::serve(
-            BROWSER,
-            self.markets.clone(),
-            errands,
-            events_in,
-        )));
+        let (courier, courier_orders) = mpsc::unbounded_channel();
+        let (event_sender, mut events) = mpsc::channel(EVENTS_WAITING);
+        let serving = courier::serve(BROWSER, self.markets.clone(), courier_orders, event_sender);
+        BROWSER.spawn(Box::pin(serving));
+
         let inbox = VecDeque::from([Event::Listening {
             addresses: Vec::new(),
         }]);
         let storage = DiskWatch::new(browser::space);
-
         let mut running = Running {
             driver: self,
             engine,
@@ -157,15 +156,17 @@ impl Driver {
         running.finish(alone(first)).await?;
         let _ = done.send(Ok(()));
         running.driver.event_buffer.changes.wake_own();
-        let locked = running.until_locked(orders, &mut events).await?;
-        running
-            .tickets
-            .drain()
-            .for_each(|(_, told)| drop(told.send(Err(Refusal::Locked {}.into()))));
+
+        let lock_reply = running.until_locked(orders, &mut events).await?;
+        for (_, reply) in running.tickets.drain() {
+            let _ = reply.send(Err(Refusal::Locked {}.into()));
+        }
         drop(running);
+
+        // The recent events name fields and peers, which a locked node must not reveal.
         self.event_buffer.clear();
         self.event_buffer.changes.forget_records();
-        let _ = locked.send(Ok(()));
+        let _ = lock_reply.send(Ok(()));
         Ok(())
     }
 }
@@ -177,16 +178,15 @@ fn alone(step: Step) -> Uncommitted {
 }
 
 impl Running<'_> {
-    /// Returns the channel on which the caller of the lock waits.
+    /// Serves orders and the courier's events until an order to lock. Returns the channel on which
+    /// its caller waits.
     async fn until_locked(
         &mut self,
         orders: &mut mpsc::Receiver<Order>,
         events: &mut mpsc::Receiver<Event>,
     ) -> StoreResult<Reply<()>> {
         loop {
-            while !self.inbox.is_empty() {
-                self.turn().await?;
-            }
+            self.drain_inbox().await?;
 
             let wake_in = self
                 .engine
@@ -209,19 +209,12 @@ impl Running<'_> {
                 () = BROWSER.sleep(wake_in) => None,
             };
 
-            self.inbox
-                .extend(std::iter::from_fn(|| events.try_recv().ok()).take(EVENTS_WAITING));
+            let waiting_events = std::iter::from_fn(|| events.try_recv().ok());
+            self.inbox.extend(waiting_events.take(EVENTS_WAITING));
+
             match order {
                 None => {}
-                Some(Order::Command(command, told)) => {
-                    self.tickets.retain(|_, told| !told.is_closed());
-                    self.next_ticket += 1;
-                    self.tickets.insert(Ticket(self.next_ticket), told);
-                    self.inbox.push_back(Event::Command {
-                        ticket: Ticket(self.next_ticket),
-                        command,
-                    });
-                }
+                Some(Order::Command(command, reply)) => self.enqueue_command(command, reply),
                 Some(Order::Unlock(_, done)) => drop(done.send(Ok(()))),
                 Some(Order::RemovePassphrase(done)) => {
                     protect(self.engine.person().vault_mut(), None, &mut rng());
@@ -237,13 +230,29 @@ impl Running<'_> {
                 }
                 Some(Order::Lock(done)) => {
                     self.inbox.push_back(Event::Closing);
-                    while !self.inbox.is_empty() {
-                        self.turn().await?;
-                    }
+                    self.drain_inbox().await?;
                     return Ok(done);
                 }
             }
         }
+    }
+
+    /// Registers a caller under a new ticket, and queues its command. Callers that gave up are
+    /// dropped.
+    fn enqueue_command(&mut self, command: AnyCommand, reply: Reply<Answer<AnyOutput>>) {
+        self.tickets.retain(|_, waiting| !waiting.is_closed());
+        self.next_ticket += 1;
+        let ticket = Ticket(self.next_ticket);
+        self.tickets.insert(ticket, reply);
+        self.inbox.push_back(Event::Command { ticket, command });
+    }
+
+    /// Runs batches until the inbox is empty.
+    async fn drain_inbox(&mut self) -> StoreResult<()> {
+        while !self.inbox.is_empty() {
+            self.turn().await?;
+        }
+        Ok(())
     }
 
     /// Runs one batch of the inbox.
@@ -269,6 +278,7 @@ impl Running<'_> {
         self.finish(steps).await
     }
 
+    /// Commits a batch, and then performs its effects.
     async fn finish(&mut self, steps: Uncommitted) -> StoreResult<()> {
         let Driver {
             store,
@@ -285,11 +295,10 @@ impl Running<'_> {
 
         // A tab that was frozen may wake before it learns that another has taken over. It must send
         // nothing then.
-        if !has_written
-            && effects
-                .iter()
-                .any(|effect| !matches!(effect, Effect::Reply { .. }))
-        {
+        let has_only_replies = effects
+            .iter()
+            .all(|effect| matches!(effect, Effect::Reply { .. }));
+        if !has_written && !has_only_replies {
             browser::commit(&Batch::new()).await?;
         }
 
@@ -307,18 +316,18 @@ impl Running<'_> {
             event_buffer,
             ..
         } = &*self.driver;
-        let mut bytes_of = |message| {
+        let mut encode = |message| {
             self.engine
                 .person()
                 .message_bytes(message, now(*began), &mut rng(), store)
         };
-        let order = |command| drop(self.courier.send(courier::Order::Command(command)));
+        let send_to_link = |command| drop(self.courier.send(courier::Order::Command(command)));
 
         match effect {
             Effect::Reply { ticket, outcome } => {
                 // A caller that has given up loses only its answer.
-                if let Some(told) = self.tickets.remove(&ticket) {
-                    let _ = told.send(outcome.map_err(Failure::from));
+                if let Some(reply) = self.tickets.remove(&ticket) {
+                    let _ = reply.send(outcome.map_err(Failure::from));
                 }
             }
             Effect::Happened(event) => {
@@ -331,8 +340,8 @@ impl Running<'_> {
                 channel,
                 message,
             } => {
-                if let Some(bytes) = bytes_of(message)? {
-                    order(LinkCommand::Request {
+                if let Some(bytes) = encode(message)? {
+                    send_to_link(LinkCommand::Request {
                         outbound_id,
                         link,
                         channel,
@@ -340,13 +349,13 @@ impl Running<'_> {
                     });
                 }
             }
-            Effect::Answer { exchange, message } => order(match bytes_of(message)? {
+            Effect::Answer { exchange, message } => send_to_link(match encode(message)? {
                 Some(bytes) => LinkCommand::Answer { exchange, bytes },
                 None => LinkCommand::Refuse { exchange },
             }),
-            Effect::Refuse { exchange } => order(LinkCommand::Refuse { exchange }),
-            Effect::Close { link } => order(LinkCommand::Close { link }),
-            Effect::Protect { link } => order(LinkCommand::Protect { link }),
+            Effect::Refuse { exchange } => send_to_link(LinkCommand::Refuse { exchange }),
+            Effect::Close { link } => send_to_link(LinkCommand::Close { link }),
+            Effect::Protect { link } => send_to_link(LinkCommand::Protect { link }),
             Effect::Dial { outbound_id, .. } => {
                 self.inbox.push_back(Event::DialFailed { outbound_id })
             }

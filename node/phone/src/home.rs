@@ -41,6 +41,7 @@ pub struct Settings {
 }
 
 impl Settings {
+    /// The settings of a new home, or of one from the backup that was made at `restored`.
     pub fn new(node: String, name: String, lang: &str, restored: Option<Timestamp>) -> Self {
         Self {
             format: FORMAT,
@@ -86,12 +87,12 @@ impl Home {
             return Ok(None);
         }
 
+        // The format is checked first, since later settings may not parse.
         let settings: serde_json::Value = settings
-            .and_then(|it| serde_json::from_slice(&it).ok())
+            .and_then(|bytes| serde_json::from_slice(&bytes).ok())
             .unwrap_or_default();
-        if let Some(version) = settings["format"]
-            .as_u64()
-            .filter(|version| *version > FORMAT)
+        if let Some(version) = settings["format"].as_u64()
+            && version > FORMAT
         {
             return Err(NodeRefusal::HomeNewer { version }.into());
         }
@@ -112,15 +113,14 @@ impl Home {
         store: &MemoryStore,
     ) -> Result<Self, StoreFault> {
         let mut batch = Batch::new();
-        store
-            .scan(&[], None, usize::MAX)?
-            .into_iter()
-            .for_each(|(key, value)| batch.put(key, value));
+        for (key, value) in store.scan(&[], None, usize::MAX)? {
+            batch.put(key, value);
+        }
         settings.put(&mut batch);
         batch.put(VAULT.to_vec(), vault.to_vec());
-        browser::commit(&batch)
-            .await
-            .map(|()| Self::of(settings, vault))
+
+        browser::commit(&batch).await?;
+        Ok(Self::of(settings, vault))
     }
 
     fn of(settings: Settings, vault: Zeroizing<Vec<u8>>) -> Self {
@@ -146,16 +146,19 @@ impl Home {
         browser::commit(&batch)
     }
 
+    /// Parses the stored vault, which is still locked.
     pub fn vault(&self) -> Result<LockedVault, Failure> {
         vault::read(&locked(&self.vault))
     }
 
+    /// Stores the vault in place of the old one, durably.
     pub async fn replace_vault(&self, vault: &Vault) -> Result<(), StoreFault> {
         let bytes = vault.to_bytes(&mut rng());
         let mut batch = Batch::new();
         batch.put(VAULT.to_vec(), bytes.to_vec());
-        browser::commit(&batch)
-            .await
-            .map(|()| *locked(&self.vault) = bytes)
+
+        browser::commit(&batch).await?;
+        *locked(&self.vault) = bytes;
+        Ok(())
     }
 }

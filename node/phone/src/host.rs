@@ -41,6 +41,7 @@ use crate::{
 static PAGE: OnceLock<Page> = OnceLock::new();
 static API: OnceLock<Api> = OnceLock::new();
 
+/// The phone as the page's host.
 struct App {
     session: Mutex<Session>,
     /// Held while a home is made, so that a second tap makes no second one.
@@ -49,6 +50,7 @@ struct App {
 
 struct Session {
     lang: Lang,
+    /// The message that the next screen shows.
     said: Option<Markup>,
     /// The last tap, by the wall clock, since the other one stops while a phone sleeps.
     tapped: Timestamp,
@@ -61,12 +63,11 @@ struct Session {
 /// The sentence that says why the home can't be opened.
 pub async fn serve(rows: impl Iterator<Item = Row>, lang: &str) -> Result<Router, String> {
     let stored = Home::read(rows);
-    let chosen = stored
-        .iter()
-        .flatten()
-        .next()
-        .map(|(home, _)| home.settings().lang);
-    let lang = if chosen.as_deref().unwrap_or(lang).starts_with("fr") {
+    let chosen_lang = match &stored {
+        Ok(Some((home, _))) => Some(home.settings().lang),
+        _ => None,
+    };
+    let lang = if chosen_lang.as_deref().unwrap_or(lang).starts_with("fr") {
         Lang::French
     } else {
         Lang::English
@@ -86,31 +87,35 @@ pub async fn serve(rows: impl Iterator<Item = Row>, lang: &str) -> Result<Router
     let page = PAGE.get_or_init(|| Page::new(Client::inside(BROWSER), Box::new(app), &Phone));
 
     if let Some((home, store)) = stored.map_err(explain)? {
-        let vault = home.vault().map_err(explain)?;
-        let open = (vault.protection() == ProtectionKind::None)
-            .then(|| Key::None.open(&vault).map(Box::new));
-        start(home, store, open.transpose().map_err(explain)?)
-            .await
-            .map_err(explain)?;
+        let locked_vault = home.vault().map_err(explain)?;
+        let vault = if locked_vault.protection() == ProtectionKind::None {
+            Some(
+                Key::None
+                    .open(&locked_vault)
+                    .map(Box::new)
+                    .map_err(explain)?,
+            )
+        } else {
+            None
+        };
+        start(home, store, vault).await.map_err(explain)?;
     }
     Ok(page.router())
 }
 
+/// Starts the node of a home, and unlocks it if its vault is open.
 async fn start(home: Home, store: MemoryStore, vault: Option<Box<Vault>>) -> Result<(), Failure> {
-    let (node, api) = node::start(
-        home,
-        store,
-        PAGE.get().expect("`serve` makes the page first"),
-    );
+    let page = PAGE.get().expect("`serve` makes the page first");
+    let (node, api) = node::start(home, store, page);
     API.get_or_init(|| api);
+
     if let Some(vault) = vault {
-        node.unlock(vault).await
-    } else {
-        Ok(())
+        node.unlock(vault).await?;
     }
+    Ok(())
 }
 
-/// Has the markets asked whether they still have her backup.
+/// Has the markets asked whether they still have the person's backup.
 pub fn check_backup() {
     if let Some(api) = API.get() {
         market_backup::check_again(api);
@@ -125,7 +130,7 @@ impl App {
         mut vault: Box<Vault>,
         store: MemoryStore,
     ) -> Result<(), Failure> {
-        let _turn = self.making.lock().await;
+        let _guard = self.making.lock().await;
         if !self.is_first_visit() {
             return Err(NodeRefusal::HomeExists {
                 home: self.browser().host,
@@ -135,12 +140,8 @@ impl App {
 
         vault.set_store_created();
         let bytes = vault.to_bytes(&mut rng());
-        start(
-            Home::create(settings, bytes, &store).await?,
-            store,
-            Some(vault),
-        )
-        .await
+        let home = Home::create(settings, bytes, &store).await?;
+        start(home, store, Some(vault)).await
     }
 }
 
@@ -151,19 +152,23 @@ impl Host for App {
 
     fn speak(&self, lang: Lang) {
         locked(&self.session).lang = lang;
-        // The shell reports a commit that fails.
-        drop(node::running().map(|node| {
-            node.home
-                .change(|settings| lang.as_str().clone_into(&mut settings.lang))
-        }));
+        if let Some(node) = node::running() {
+            // The commit starts at once, and the shell reports if it fails.
+            drop(
+                node.home
+                    .change(|settings| lang.as_str().clone_into(&mut settings.lang)),
+            );
+        }
     }
 
     fn visit(&self, _: &HeaderMap, is_refresh: bool) -> Option<Visit> {
         let mut session = locked(&self.session);
         let now = time_text::now();
+
         // A clock that is set back must not wake a session.
         let is_idle = now.since(session.tapped).max(session.tapped.since(now)) > IDLE_MAX;
         session.is_asleep = (session.is_asleep || is_idle) && self.is_protected();
+
         let is_asleep = session.is_asleep;
         let is_tap = !is_refresh && !is_asleep;
         if is_tap {
@@ -200,10 +205,13 @@ impl Host for App {
     }
 
     fn is_protected(&self) -> bool {
-        let vault = node::running().map(|node| node.home.vault());
-        vault.is_some_and(|vault| {
-            !vault.is_ok_and(|vault| vault.protection() == ProtectionKind::None)
-        })
+        let Some(node) = node::running() else {
+            return false;
+        };
+        match node.home.vault() {
+            Ok(vault) => vault.protection() != ProtectionKind::None,
+            Err(_) => true,
+        }
     }
 
     fn is_guarded(&self) -> bool {
@@ -252,6 +260,7 @@ impl PhoneHost for App {
             let mut store = MemoryStore::new();
             backup.fill(&mut store, || driver::now(Instant::now()), &mut rng())?;
             protect(&mut backup.vault, None, &mut rng());
+
             let settings = Settings::new(
                 backup.about.node,
                 backup.about.name,
@@ -274,9 +283,8 @@ impl PhoneHost for App {
             }
 
             api.step(|tx| {
-                Ok(Some(Zeroizing::new(
-                    tx.snapshot().1.phrase().words().join(" "),
-                )))
+                let phrase = tx.snapshot().1.phrase().words().join(" ");
+                Ok(Some(Zeroizing::new(phrase)))
             })
             .await
         })
@@ -285,10 +293,10 @@ impl PhoneHost for App {
     fn confirm_words(&self) -> BoxFuture<'_, Result<(), Failure>> {
         Box::pin(async {
             let node = node::running().ok_or(NodeRefusal::Stopping {})?;
-            Ok(node
-                .home
+            node.home
                 .change(|settings| settings.has_words = true)
-                .await?)
+                .await?;
+            Ok(())
         })
     }
 }

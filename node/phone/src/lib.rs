@@ -48,13 +48,19 @@ static SCREENS: OnceLock<Router> = OnceLock::new();
 #[wasm_bindgen]
 pub async fn start(shell: Shell, keys: Array, values: Array, lang: String) -> Result<(), String> {
     browser::attach(shell);
-    let bytes = |array: &Array| {
+    let to_byte_vectors = |array: &Array| {
         array
             .iter()
-            .map(|one| Uint8Array::new(&one).to_vec())
+            .map(|item| Uint8Array::new(&item).to_vec())
             .collect::<Vec<_>>()
     };
-    let screens = host::serve(bytes(&keys).into_iter().zip(bytes(&values)), &lang).await?;
+    let screens = host::serve(
+        to_byte_vectors(&keys)
+            .into_iter()
+            .zip(to_byte_vectors(&values)),
+        &lang,
+    )
+    .await?;
     SCREENS.get_or_init(|| screens);
     Ok(())
 }
@@ -67,41 +73,35 @@ pub async fn start(shell: Shell, keys: Array, values: Array, lang: String) -> Re
 pub async fn request(
     method: String,
     path: String,
-    kind: String,
+    content_type: String,
     is_refresh: bool,
     body: Vec<u8>,
 ) -> Result<Array, JsError> {
     let request = Request::builder()
         .method(method.as_str())
         .uri(path)
-        .header(CONTENT_TYPE, kind);
+        .header(CONTENT_TYPE, content_type);
     let request = if is_refresh {
         request.header("x-by-itself", "1")
     } else {
         request
     };
+
     let screens = SCREENS
         .get()
-        .ok_or_else(|| JsError::new("the app has not started"))?
-        .clone();
-    let (head, body) = screens
-        .oneshot(request.body(Body::from(body))?)
-        .await?
-        .into_parts();
+        .ok_or_else(|| JsError::new("the app has not started"))?;
+    let request = request.body(Body::from(body))?;
+    let (head, body) = screens.clone().oneshot(request).await?.into_parts();
 
-    let header = |(name, value): (&axum::http::HeaderName, &axum::http::HeaderValue)| {
-        Array::of2(
-            &name.as_str().into(),
-            &value.to_str().unwrap_or_default().into(),
-        )
-    };
-    let headers = Array::from_iter(head.headers.iter().map(header));
+    let headers = Array::new();
+    for (name, value) in &head.headers {
+        let name = JsValue::from(name.as_str());
+        let value = JsValue::from(value.to_str().unwrap_or_default());
+        headers.push(&Array::of2(&name, &value));
+    }
+    let status = JsValue::from(head.status.as_u16());
     let body = to_bytes(body, usize::MAX).await?;
-    Ok(Array::of3(
-        &JsValue::from(head.status.as_u16()),
-        &headers,
-        &Uint8Array::from(&body[..]),
-    ))
+    Ok(Array::of3(&status, &headers, &Uint8Array::from(&body[..])))
 }
 
 /// Says that the app is in sight again or back online. A browser ends the connections of an app

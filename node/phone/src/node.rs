@@ -1,4 +1,4 @@
-//! A phone's running node: the way to its driver, and the operations that a daemon provides on a
+//! A phone's running node: the handle to its driver, and the operations that a daemon provides on a
 //! computer.
 
 use std::sync::{Arc, OnceLock};
@@ -57,6 +57,7 @@ use crate::{
 /// An app has one node, from the moment at which it has a home.
 static NODE: OnceLock<Arc<Node>> = OnceLock::new();
 
+/// The running node, which is the handlers' [`System`].
 pub struct Node {
     pub home: Home,
     page: Page,
@@ -75,6 +76,7 @@ fn node() -> &'static Node {
     running().expect("the routes exist only once the node does")
 }
 
+/// Notifies the driver that the app is visible or online again.
 pub fn wake() {
     // A full queue means that the engine is awake.
     if let Some(node) = running() {
@@ -86,7 +88,7 @@ pub fn wake() {
 pub fn start(home: Home, store: MemoryStore, page: &Page) -> (&'static Node, Api) {
     let event_buffer = Arc::new(EventBuffer::new(letters()));
     let markets = Clients::new(BROWSER, Lease::default());
-    let (orders, waiting) = mpsc::channel(ORDERS_MAX);
+    let (orders, order_receiver) = mpsc::channel(ORDERS_MAX);
     let began = Instant::now();
     let settings = home.settings();
     let driver = Driver {
@@ -96,7 +98,7 @@ pub fn start(home: Home, store: MemoryStore, page: &Page) -> (&'static Node, Api
         markets: markets.clone(),
         began,
     };
-    spawn_local(driver.run(waiting));
+    spawn_local(driver.run(order_receiver));
 
     let node = NODE.get_or_init(|| {
         Arc::new(Node {
@@ -123,11 +125,11 @@ pub fn start(home: Home, store: MemoryStore, page: &Page) -> (&'static Node, Api
         extensions: Extensions::new(),
     });
 
-    let own = routes!(
+    let node_routes = routes!(
         "node",
         [status, lock, unlock, change_passphrase, examine, backup]
     );
-    let Routes { router, entries } = Routes::from([allod_app::routes(), own]);
+    let Routes { router, entries } = Routes::from([allod_app::routes(), node_routes]);
     let no_route =
         |uri: Uri| async move { ApiError::from(NodeRefusal::NoRoute { path: shown(&uri) }) };
     let router = input::enforced(router, &entries)
@@ -136,6 +138,7 @@ pub fn start(home: Home, store: MemoryStore, page: &Page) -> (&'static Node, Api
     let answer = move |request| answer(router.clone(), request).boxed();
     page.client()
         .attach(Direct::new(BROWSER, api.stopping(), answer));
+
     spawn_local(domain::check::keep_checking(api.clone()));
     spawn_local(retrying::keep_trying(api.clone()));
     spawn_local(devices::keep_up(api.clone()));
@@ -158,19 +161,22 @@ async fn answer(router: Router, request: Request) -> Response {
 }
 
 impl Node {
+    /// Starts the engine with this open vault, unless it runs.
     pub async fn unlock(&self, vault: Box<Vault>) -> Reply<()> {
         self.order(|done| Order::Unlock(vault, done)).await
     }
 
+    /// Sends an order to the driver, and waits for its reply.
     async fn order<T>(&self, order: impl FnOnce(driver::Reply<T>) -> Order) -> Reply<T> {
-        let (told, answer) = oneshot::channel();
+        let (reply, answer) = oneshot::channel();
         self.orders
-            .send(order(told))
+            .send(order(reply))
             .await
             .map_err(|_| NodeRefusal::Stopping {})?;
         answer.await.map_err(|_| driver::ended())?
     }
 
+    /// Opens the stored vault with the 24 words, or else with the passphrase.
     fn open(&self, passphrase: Option<Secret>, phrase: Option<Secret>) -> Reply<Box<Vault>> {
         let key = match (passphrase, phrase) {
             (_, Some(phrase)) => Key::Phrase(phrase.wiped()),
@@ -183,7 +189,7 @@ impl Node {
 
 impl System for Node {
     fn run_erased(&self, command: AnyCommand) -> BoxFuture<'_, Result<Answer<AnyOutput>, Failure>> {
-        Box::pin(self.order(|told| Order::Command(command, told)))
+        Box::pin(self.order(|reply| Order::Command(command, reply)))
     }
 
     fn read_erased(
@@ -218,13 +224,15 @@ async fn status(api: Api, _: ShowStatus) -> Reply<StatusJson> {
         Err(failure) if failure.code == Code::Locked => return Ok(sealed),
         counts => counts?,
     };
+    let has_market = !api.output(Markets::List).await?.is_empty();
+    let reach = if has_market {
+        NodeReach::Market
+    } else {
+        NodeReach::None
+    };
+
     Ok(StatusJson {
-        reach: if api.output(Markets::List).await?.is_empty() {
-            NodeReach::None
-        } else {
-            NodeReach::Market
-        }
-        .into(),
+        reach: reach.into(),
         peers: Some(PeerCounts {
             paired: counts.peers_paired,
             online: counts.peers_online,
@@ -253,9 +261,8 @@ async fn lock(api: Api, _: Lock) -> Reply<VaultJson> {
 }
 
 async fn unlock(api: Api, request: Unlock) -> Reply<VaultJson> {
-    node()
-        .unlock(node().open(request.passphrase, request.phrase)?)
-        .await?;
+    let vault = node().open(request.passphrase, request.phrase)?;
+    node().unlock(vault).await?;
     retrying::wake(&api);
     Ok(VaultJson {
         vault: VaultState::Open.into(),
@@ -268,22 +275,20 @@ async fn change_passphrase(_: Api, request: ChangePassphrase) -> Reply<Protectio
     if request.next.is_some() {
         return Err(NodeRefusal::PassphraseOnPhone {}.into());
     }
+
+    // Opening the vault checks the old passphrase.
     drop(node().open(request.old, request.phrase)?);
-    node()
-        .order(Order::RemovePassphrase)
-        .await
-        .map(|()| ProtectionJson {
-            protection: "none".to_owned(),
-        })
+    node().order(Order::RemovePassphrase).await?;
+    Ok(ProtectionJson {
+        protection: "none".to_owned(),
+    })
 }
 
 async fn examine(api: Api, _: RunDoctor) -> Reply<DoctorJson> {
     let verified = api.output(view::Verify { peer: None }).await?;
-    let gaps = Vec::from_iter(verified.gaps.iter().map(|(id, _)| *id));
-    Ok(allod_messages::doctor::report([Check::of_logs(
-        verified.entries,
-        &gaps,
-    )]))
+    let gaps: Vec<_> = verified.gaps.iter().map(|(id, _)| *id).collect();
+    let check = Check::of_logs(verified.entries, &gaps);
+    Ok(allod_messages::doctor::report([check]))
 }
 
 async fn backup(api: Api, _: DownloadBackup) -> Reply<Response> {

@@ -5,7 +5,9 @@ use web_time::Instant;
 /// How many tokens a bucket holds, and how fast they come back.
 #[derive(Clone, Copy, Debug)]
 pub struct Pace {
+    /// The tokens in a full bucket.
     pub burst: u32,
+    /// The tokens that are added each second.
     pub per_second: u32,
 }
 
@@ -21,10 +23,10 @@ pub struct Bucket {
 impl Bucket {
     /// A bucket with all its tokens.
     #[must_use]
-    pub fn full(pace: Pace, now: Instant) -> Self {
+    pub fn full(rate: Pace, now: Instant) -> Self {
         Self {
-            pace,
-            tokens: pace.burst.into(),
+            pace: rate,
+            tokens: rate.burst.into(),
             asked: now,
             overdrawn: 0,
         }
@@ -34,8 +36,8 @@ impl Bucket {
         let elapsed = now.saturating_duration_since(self.asked);
         self.asked = self.asked.max(now);
         let burst = f64::from(self.pace.burst);
-        self.tokens =
-            (self.tokens + elapsed.as_secs_f64() * f64::from(self.pace.per_second)).min(burst);
+        let added = elapsed.as_secs_f64() * f64::from(self.pace.per_second);
+        self.tokens = (self.tokens + added).min(burst);
         if self.tokens >= burst {
             self.overdrawn = 0;
         }
@@ -57,17 +59,19 @@ impl Bucket {
         self.overdrawn
     }
 
+    /// Puts one token back.
     pub fn refund(&mut self) {
         self.tokens = (self.tokens + 1.0).min(f64::from(self.pace.burst));
     }
 
-    /// Takes tokens even if that leaves a debt. The debt never exceeds one fine.
+    /// Takes tokens even if that leaves a debt. The debt never exceeds one penalty.
     pub fn fine(&mut self, tokens: u32, now: Instant) {
         self.refill(now);
         let tokens = f64::from(tokens);
         self.tokens = (self.tokens - tokens).max(1.0 - tokens);
     }
 
+    /// How many tokens are missing from a full bucket.
     pub fn lacks(&mut self, now: Instant) -> f64 {
         self.refill(now);
         f64::from(self.pace.burst) - self.tokens

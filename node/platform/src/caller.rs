@@ -21,21 +21,21 @@ use tokio::net::TcpStream;
 /// Whether the caller is the user who runs the node. On Linux root passes too, who can read the
 /// home anyway.
 pub async fn is_owner(stream: &TcpStream) -> bool {
-    let Ok(theirs) = stream.peer_addr() else {
+    let Ok(remote) = stream.peer_addr() else {
         return false;
     };
-    let Ok(ours) = stream.local_addr() else {
+    let Ok(local) = stream.local_addr() else {
         return false;
     };
-    tokio::task::spawn_blocking(move || system::is_owner(theirs, ours))
+    tokio::task::spawn_blocking(move || system::is_owner(remote, local))
         .await
         .unwrap_or(false)
 }
 
-/// Tries whether the system names a caller, which Linux does not without `/proc`. It blocks.
+/// Tests whether the system can identify a caller, which Linux can't without `/proc`. It blocks.
 ///
 /// # Errors
-/// If there is no loopback connection to try it with.
+/// If there is no loopback connection to test it with.
 pub fn can_be_named() -> io::Result<bool> {
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?;
     let call = std::net::TcpStream::connect(listener.local_addr()?)?;

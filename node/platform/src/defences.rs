@@ -1,12 +1,8 @@
-//! Tries the defences that depend on the operating system, so that none is missing without anybody
-//! being told.
+//! Tests the defences that depend on the operating system, so that a missing one is reported.
 //!
 //! `docs/SECURITY.md` has the table of what each system is expected to give.
 
-use crate::{
-    caller,
-    sandbox::{self, Stopped},
-};
+use crate::{caller, sandbox};
 
 /// Something that this computer does not prevent or provide.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,16 +36,7 @@ pub fn gaps() -> Vec<Gap> {
         Gap::ReaderStarts,
         Gap::ReaderGrows,
     ];
-    let of_reader = sandbox::escapes().map_or_else(
-        |_: Stopped| vec![Gap::NoReader],
-        |escapes| {
-            OF_READER
-                .into_iter()
-                .zip(escapes)
-                .filter_map(|(gap, is_open)| is_open.then_some(gap))
-                .collect()
-        },
-    );
+    let escapes = sandbox::escapes();
     let mut gaps = Vec::new();
 
     // Without a loopback interface nobody can call the page.
@@ -57,7 +44,17 @@ pub fn gaps() -> Vec<Gap> {
         gaps.push(Gap::CallerUnknown);
     }
 
-    gaps.extend(of_reader);
+    match escapes {
+        Ok(escapes) => {
+            for (gap, has_escaped) in OF_READER.into_iter().zip(escapes) {
+                if has_escaped {
+                    gaps.push(gap);
+                }
+            }
+        }
+        Err(_) => gaps.push(Gap::NoReader),
+    }
+
     if cfg!(windows) {
         gaps.push(Gap::MemoryOpen);
     }

@@ -43,8 +43,10 @@ pub fn browse(link: &str) -> bool {
 /// Removes the page's secret name from a one-time link, since other users can read a browser's
 /// command line. A redirect restores it.
 fn without_name(link: &str) -> String {
-    link.split_once('.')
-        .map_or_else(|| link.to_owned(), |(_, rest)| format!("http://{rest}"))
+    match link.split_once('.') {
+        Some((_, rest)) => format!("http://{rest}"),
+        None => link.to_owned(),
+    }
 }
 
 /// Escapes a text for XML.

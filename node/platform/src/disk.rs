@@ -17,7 +17,7 @@ pub use self::system::is_allocated;
 /// Whether two directories are on the same disk.
 #[must_use]
 pub fn is_same(one: &Path, other: &Path) -> bool {
-    system::number(one) == system::number(other)
+    system::device_id(one) == system::device_id(other)
 }
 
 #[cfg(test)]

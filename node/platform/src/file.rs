@@ -34,7 +34,10 @@ pub const LOCKS_ARE_MANDATORY: bool = cfg!(windows);
 /// [`make_private`] must follow.
 #[must_use]
 pub fn private() -> OpenOptions {
-    system::privately(OpenOptions::new().write(true).create(true).truncate(false)).clone()
+    let mut options = OpenOptions::new();
+    options.write(true).create(true).truncate(false);
+    system::set_private_mode(&mut options);
+    options
 }
 
 /// Whether an absolute path names one of this process's open files, which the next process will not
@@ -43,18 +46,18 @@ pub fn private() -> OpenOptions {
 pub fn is_of_this_process(path: &Path) -> bool {
     ["/dev/fd", "/dev/stdin", "/proc"]
         .iter()
-        .any(|place| path.starts_with(place))
+        .any(|prefix| path.starts_with(prefix))
 }
 
 /// Opens a file as [`private`] does, but follows no link and waits for no pipe.
 pub fn open_unfollowed(path: &Path) -> io::Result<File> {
-    system::unfollowed(&mut private()).open(path)
+    system::set_no_follow(&mut private()).open(path)
 }
 
 /// Leaves a file, which is open from this path, to its owner alone. A device or a pipe stays as it
 /// is.
 pub fn make_private(file: &File, path: &Path) -> io::Result<()> {
-    if file.metadata().is_ok_and(|about| about.is_file()) {
+    if file.metadata().is_ok_and(|metadata| metadata.is_file()) {
         system::make_private(file, path)
     } else {
         Ok(())
@@ -105,21 +108,18 @@ pub fn secret_text(bytes: &[u8]) -> Option<Zeroizing<String>> {
     decoded(bytes, cfg!(windows))
 }
 
-fn decoded(bytes: &[u8], knows_marks: bool) -> Option<Zeroizing<String>> {
+fn decoded(bytes: &[u8], honours_bom: bool) -> Option<Zeroizing<String>> {
     // The text never grows beyond this, since reallocating would leave a copy behind.
     let mut text = Zeroizing::new(String::with_capacity(2 * bytes.len()));
     match bytes {
-        [0xFF, 0xFE, wide @ ..] if knows_marks => {
-            let units = wide
-                .as_chunks()
-                .0
-                .iter()
-                .map(|pair| u16::from_le_bytes(*pair));
-            char::decode_utf16(units)
-                .try_for_each(|character| character.map(|one| text.push(one)))
-                .ok()?;
+        [0xFF, 0xFE, wide @ ..] if honours_bom => {
+            let (pairs, _odd_byte) = wide.as_chunks();
+            let units = pairs.iter().map(|pair| u16::from_le_bytes(*pair));
+            for character in char::decode_utf16(units) {
+                text.push(character.ok()?);
+            }
         }
-        [0xEF, 0xBB, 0xBF, rest @ ..] if knows_marks => text.push_str(str::from_utf8(rest).ok()?),
+        [0xEF, 0xBB, 0xBF, rest @ ..] if honours_bom => text.push_str(str::from_utf8(rest).ok()?),
         _ => text.push_str(str::from_utf8(bytes).ok()?),
     }
     Some(text)
@@ -127,20 +127,20 @@ fn decoded(bytes: &[u8], knows_marks: bool) -> Option<Zeroizing<String>> {
 
 /// The time of the last change, as seconds and nanoseconds since 1970, or 0 if it is earlier.
 #[must_use]
-pub fn modified(about: &Metadata) -> (u64, u32) {
-    let since = about
+pub fn modified(metadata: &Metadata) -> (u64, u32) {
+    let since_epoch = metadata
         .modified()
         .ok()
         .and_then(|at| at.duration_since(SystemTime::UNIX_EPOCH).ok())
         .unwrap_or_default();
-    (since.as_secs(), since.subsec_nanos())
+    (since_epoch.as_secs(), since_epoch.subsec_nanos())
 }
 
 /// Returns those of `files` that a program has open for writing. Programs of other users may be
 /// missed, and then only an unchanged size shows that a file is complete.
 #[must_use]
 pub fn being_written<'p>(files: impl IntoIterator<Item = &'p Path>) -> HashSet<PathBuf> {
-    let is_written = system::writers();
+    let is_written = system::writer_detector();
     files
         .into_iter()
         .filter(|file| is_written(file))

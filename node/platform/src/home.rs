@@ -45,7 +45,10 @@ pub enum HomeError {
     #[error("others may read {} ({access})", path.display())]
     OpenToOthers { path: PathBuf, access: String },
     /// Another process holds the lock. Its id comes from the lock file.
-    #[error("another process holds this home{}", process.map(|id| format!(": {id}")).unwrap_or_default())]
+    #[error(
+        "another process holds this home{}",
+        process.map(|id| format!(": {id}")).unwrap_or_default()
+    )]
     InUse { process: Option<u32> },
     /// A system call failed.
     #[error("{}: {detail}", path.display())]
@@ -105,15 +108,11 @@ impl Pinned {
     /// Whether its path still leads to it, as far as the operating system can say.
     #[must_use]
     pub fn is_kept(&self) -> bool {
-        let is_gone = |error: io::Error| {
-            matches!(
-                error.kind(),
-                io::ErrorKind::NotFound | io::ErrorKind::NotADirectory
-            )
-        };
-        self.found
-            .is_at(&self.path)
-            .unwrap_or_else(|error| !is_gone(error))
+        use io::ErrorKind::{NotADirectory, NotFound};
+        match self.found.is_at(&self.path) {
+            Ok(is_same) => is_same,
+            Err(error) => !matches!(error.kind(), NotFound | NotADirectory),
+        }
     }
 }
 
@@ -127,15 +126,20 @@ pub struct Home {
 
 impl Home {
     /// Checks an existing home and locks it.
+    ///
+    /// # Errors
+    /// Those of [`confirm_private`], and [`HomeError::InUse`] if another process holds the lock.
     pub fn open(dir: &Path) -> Result<Self, HomeError> {
         confirm_private(dir)?;
         let path = dir.join(LOCK_FILE);
-        let lock = system::lock(&path).with_path(&path)?;
-        let mut lock = lock.ok_or_else(|| HomeError::InUse {
-            process: process_in(&path),
-        })?;
-        let place = Pinned::of(dir).with_path(dir)?;
-        if !place.found.lock() {
+        let Some(mut lock) = system::lock(&path).with_path(&path)? else {
+            return Err(HomeError::InUse {
+                process: process_in(&path),
+            });
+        };
+
+        let directory = Pinned::of(dir).with_path(dir)?;
+        if !directory.found.lock() {
             return Err(HomeError::InUse { process: None });
         }
 
@@ -144,7 +148,10 @@ impl Home {
             .set_len(0)
             .and_then(|()| lock.rewind())
             .and_then(|()| writeln!(lock, "{}", std::process::id()));
-        Ok(Self { place, lock })
+        Ok(Self {
+            place: directory,
+            lock,
+        })
     }
 
     /// Releases the lock and removes its file, as the last trace of a home that was given up.
@@ -177,12 +184,13 @@ pub fn usual() -> Option<PathBuf> {
 /// Checks that `dir` is a directory of this user's that nobody else can enter.
 pub fn confirm_private(dir: &Path) -> Result<(), HomeError> {
     confirm_own(dir)?;
-    file::shared(dir).map_or(Ok(()), |access| {
-        Err(HomeError::OpenToOthers {
+    match file::shared(dir) {
+        Some(access) => Err(HomeError::OpenToOthers {
             path: dir.to_owned(),
             access,
-        })
-    })
+        }),
+        None => Ok(()),
+    }
 }
 
 /// Checks that `dir` is a directory of this user's.
@@ -197,13 +205,13 @@ pub fn confirm_own(dir: &Path) -> Result<(), HomeError> {
         });
     }
 
-    let other = system::other_owner(dir).with_path(dir)?;
-    other.map_or(Ok(()), |owner| {
-        Err(HomeError::OfAnother {
+    match system::other_owner(dir).with_path(dir)? {
+        Some(owner) => Err(HomeError::OfAnother {
             dir: dir.to_owned(),
             owner,
-        })
-    })
+        }),
+        None => Ok(()),
+    }
 }
 
 /// Creates `dir` and its parents, privately and durably. An existing directory is left unchanged.
@@ -224,19 +232,20 @@ pub fn create_directory(dir: &Path) -> io::Result<()> {
 
     match system::create_directory(dir) {
         Err(error) if error.kind() == io::ErrorKind::AlreadyExists && dir.is_dir() => {}
-        made => made?,
+        result => result?,
     }
     sync_directory(parent)
 }
 
 /// Removes a file or a directory tree, if it exists.
 pub fn remove(path: &Path) -> io::Result<()> {
-    if_found(if path.is_dir() {
+    let removed = if path.is_dir() {
         fs::remove_dir_all(path)
     } else {
         fs::remove_file(path)
-    })
-    .map(drop)
+    };
+    if_found(removed)?;
+    Ok(())
 }
 
 /// Turns the error "not found" into `None`.
@@ -280,27 +289,28 @@ pub fn replace_file(path: &Path, content: &[u8]) -> io::Result<()> {
     } else {
         dir
     };
-    let new = unfinished(path);
+    let temporary = unfinished(path);
 
     // A temporary file that a crash left behind may have another mode.
-    if_found(fs::remove_file(&new))?;
-    let written = file::private()
-        .create_new(true)
-        .open(&new)
-        .and_then(|mut file| {
-            if cfg!(windows) {
-                file::make_private(&file, &new)?;
-            }
-            file.write_all(content)?;
-            file::sync(&file)
-        });
+    if_found(fs::remove_file(&temporary))?;
 
-    written
-        .and_then(|()| system::rename(&new, path))
-        .inspect_err(|_| {
-            let _ = fs::remove_file(&new);
-        })?;
+    let replaced =
+        write_new_file(&temporary, content).and_then(|()| system::rename(&temporary, path));
+    if let Err(error) = replaced {
+        let _ = fs::remove_file(&temporary);
+        return Err(error);
+    }
     sync_directory(dir)
+}
+
+/// Creates a private file that must not exist yet, and makes its content durable.
+fn write_new_file(path: &Path, content: &[u8]) -> io::Result<()> {
+    let mut file = file::private().create_new(true).open(path)?;
+    if cfg!(windows) {
+        file::make_private(&file, path)?;
+    }
+    file.write_all(content)?;
+    file::sync(&file)
 }
 
 /// Gives a temporary file on any disk its name in the same directory, durably. An existing file of
@@ -308,29 +318,31 @@ pub fn replace_file(path: &Path, content: &[u8]) -> io::Result<()> {
 pub fn persist(file: NamedTempFile, to: &Path, replaces: bool) -> io::Result<()> {
     file::sync(file.as_file())?;
     let dir = file.path().parent().map(Path::to_owned).unwrap_or_default();
-    let mut waiting = Some(file);
-    system::when_closed(|| {
-        let file = waiting.take().ok_or(io::ErrorKind::NotFound)?;
-        let named = if replaces {
+
+    // A failed attempt returns the file, which the next attempt needs.
+    let mut pending = Some(file);
+    system::retry_while_open(|| {
+        let file = pending.take().ok_or(io::ErrorKind::NotFound)?;
+        let renamed = if replaces {
             file.persist(to)
         } else {
             file.persist_noclobber(to)
         };
-        named.map(drop).map_err(|refused| {
-            waiting = Some(refused.file);
-            refused.error
-        })
+        match renamed {
+            Ok(_) => Ok(()),
+            Err(failure) => {
+                pending = Some(failure.file);
+                Err(failure.error)
+            }
+        }
     })?;
     sync_directory(&dir)
 }
 
 fn process_in(lock: &Path) -> Option<u32> {
+    let file = open_file(lock).ok()?;
     let mut text = String::new();
-    open_file(lock)
-        .ok()?
-        .take(16)
-        .read_to_string(&mut text)
-        .ok()?;
+    file.take(16).read_to_string(&mut text).ok()?;
     text.trim().parse().ok()
 }
 

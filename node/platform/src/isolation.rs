@@ -36,10 +36,10 @@ pub fn passes_alone(line: &str, test: &str) -> std::process::Output {
     let child = alone(line, test)
         .output()
         .expect("these tests run only where there is a shell");
-    let said = String::from_utf8_lossy(&child.stdout);
+    let stdout = String::from_utf8_lossy(&child.stdout);
     assert!(
-        child.status.success() && said.contains("1 passed"),
-        "{said}{}",
+        child.status.success() && stdout.contains("1 passed"),
+        "{stdout}{}",
         String::from_utf8_lossy(&child.stderr)
     );
     child

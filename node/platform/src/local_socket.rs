@@ -42,7 +42,7 @@ impl Listener {
         if_found(std::fs::remove_file(path))?;
         Ok(Self {
             listener: system::Listener::bind(path)?,
-            file: system::file_at(path),
+            file: system::identity_at(path),
             path: path.to_owned(),
         })
     }
@@ -50,16 +50,18 @@ impl Listener {
     /// Binds a socket that has a name and lies in no home. Another user may reach it, or take the
     /// name first.
     pub fn bind_named(name: &str) -> io::Result<Self> {
-        let path = system::named(name);
+        let path = system::path_for_name(name);
         let listener = system::Listener::bind_named(&path)?;
+        // Only on macOS does a named socket have a file, which must be removed again.
+        let file = if cfg!(target_os = "macos") {
+            system::identity_at(&path)
+        } else {
+            None
+        };
         Ok(Self {
             listener,
-            file: if cfg!(target_os = "macos") {
-                system::file_at(&path)
-            } else {
-                None
-            },
             path,
+            file,
         })
     }
 
@@ -78,7 +80,7 @@ impl Listener {
 impl Drop for Listener {
     fn drop(&mut self) {
         // A leftover file does no harm, since the next start replaces it.
-        if self.file.is_some() && self.file == system::file_at(&self.path) {
+        if self.file.is_some() && self.file == system::identity_at(&self.path) {
             let _ = std::fs::remove_file(&self.path);
         }
     }
@@ -86,7 +88,7 @@ impl Drop for Listener {
 
 /// Connects to the socket that [`Listener::bind_named`] bound.
 pub async fn connect_named(name: &str) -> io::Result<Stream> {
-    system::connect_named(&system::named(name)).await
+    system::connect_named(&system::path_for_name(name)).await
 }
 
 #[cfg(test)]

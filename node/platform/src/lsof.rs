@@ -19,7 +19,7 @@ const PROGRAM: &str = if cfg!(target_os = "macos") {
 
 /// One line for each field, which begins with the field's letter. It is empty if `lsof` can't be
 /// run.
-fn list(options: &[&str]) -> String {
+fn run_lsof(options: &[&str]) -> String {
     let mut command = Command::new(PROGRAM);
     command
         .args(["-n", "-P", "-w", "-a", "-u", &own_user().0])
@@ -34,31 +34,35 @@ fn list(options: &[&str]) -> String {
 
 /// Whether a program of this user has a TCP socket that is connected from `from` to `to`.
 pub fn has_connection(from: SocketAddr, to: SocketAddr) -> bool {
-    let wanted = format!("n{from}->{to}");
-    list(&[
-        &format!("-iTCP:{}", from.port()),
-        "-sTCP:ESTABLISHED",
-        "-Fn",
-    ])
-    .lines()
-    .any(|line| line == wanted)
+    let port_filter = format!("-iTCP:{}", from.port());
+    let listing = run_lsof(&[&port_filter, "-sTCP:ESTABLISHED", "-Fn"]);
+    let connection = format!("n{from}->{to}");
+    listing.lines().any(|line| line == connection)
 }
 
 /// The device and inode of each file that a program of this user has open for writing.
 pub fn written_files() -> HashSet<(u64, u64)> {
-    let written = |file: &str| {
-        let field = |letter| {
-            file.lines()
-                .skip(1)
-                .find_map(|line| line.strip_prefix(letter))
-        };
-        field("a").filter(|access| ["w", "u"].contains(access))?;
-        Some((
-            u64::from_str_radix(field("D0x")?, 16).ok()?,
-            field("i")?.parse().ok()?,
-        ))
+    run_lsof(&["-FfaDi"])
+        .split("\nf")
+        .filter_map(parse_written_file)
+        .collect()
+}
+
+/// Parses the lines about one open file into its device and inode, if it is open for writing.
+fn parse_written_file(lines: &str) -> Option<(u64, u64)> {
+    let field = |prefix: &str| {
+        lines
+            .lines()
+            .skip(1)
+            .find_map(|line| line.strip_prefix(prefix))
     };
-    list(&["-FfaDi"]).split("\nf").filter_map(written).collect()
+    if !matches!(field("a")?, "w" | "u") {
+        return None;
+    }
+
+    let device = u64::from_str_radix(field("D0x")?, 16).ok()?;
+    let inode = field("i")?.parse().ok()?;
+    Some((device, inode))
 }
 
 #[cfg(test)]

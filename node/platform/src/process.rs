@@ -116,9 +116,8 @@ pub fn detached(program: impl AsRef<Path>) -> Command {
 /// The login name of the person who started the process.
 #[must_use]
 pub fn user_name() -> Option<String> {
-    std::env::var(if cfg!(windows) { "USERNAME" } else { "USER" })
-        .ok()
-        .filter(|user| !user.is_empty())
+    let variable = if cfg!(windows) { "USERNAME" } else { "USER" };
+    std::env::var(variable).ok().filter(|user| !user.is_empty())
 }
 
 /// Overwrites the unused part of this thread's stack, where earlier calls may have left copies of

@@ -78,18 +78,18 @@ impl Job {
     /// [`Sandbox::run`].
     pub fn run<F: Read + Seek>(
         &'static self,
-        order: &impl Serialize,
+        parameters: &impl Serialize,
         file: F,
         size_bytes: Option<u64>,
     ) -> Result<Stream<F>, Stopped> {
-        Sandbox::of(self).run(order, file, size_bytes)
+        Sandbox::of(self).run(parameters, file, size_bytes)
     }
 
     /// Reads these bytes as if a child had sent them about `file`. Tests and fuzzers use it to
     /// simulate a hostile child.
     #[must_use]
-    pub fn replay<'f>(&self, sent: &[u8], file: &'f [u8]) -> Stream<io::Cursor<&'f [u8]>> {
-        let channel = Box::new(frames::Recorded(io::Cursor::new(sent.to_vec())));
+    pub fn replay<'f>(&self, frames_bytes: &[u8], file: &'f [u8]) -> Stream<io::Cursor<&'f [u8]>> {
+        let channel = Box::new(frames::Recorded(io::Cursor::new(frames_bytes.to_vec())));
         Stream::new(
             channel,
             self.limits.output_bytes,
@@ -125,19 +125,17 @@ impl Sandbox {
     /// The child's first file determines the memory limit.
     pub fn run<F: Read + Seek>(
         &self,
-        order: &impl Serialize,
+        parameters: &impl Serialize,
         file: F,
         size_bytes: Option<u64>,
     ) -> Result<Stream<F>, Stopped> {
-        let order = serde_json::to_vec(&(size_bytes, order)).map_err(|_| Stopped::NotStarted)?;
+        let header =
+            serde_json::to_vec(&(size_bytes, parameters)).map_err(|_| Stopped::NotStarted)?;
         let child = Lease::take(self.job, &self.idle, size_bytes.unwrap_or_default())?;
-        let mut stream = Stream::new(
-            Box::new(child),
-            self.job.limits.output_bytes,
-            file,
-            size_bytes,
-        );
-        stream.tell(frames::DATA, &order)?;
+
+        let budget = self.job.limits.output_bytes;
+        let mut stream = Stream::new(Box::new(child), budget, file, size_bytes);
+        stream.tell(frames::DATA, &header)?;
         Ok(stream)
     }
 }

@@ -15,25 +15,32 @@ pub use self::quoting::quoted;
 /// The program's arguments. On Windows `~\` and patterns such as `*.csv` are expanded here.
 #[must_use]
 pub fn arguments() -> Vec<OsString> {
-    let words = std::env::args_os();
+    let arguments = std::env::args_os();
     if !cfg!(windows) {
-        return words.collect();
+        return arguments.collect();
     }
-    words
-        .flat_map(|word| word.to_str().map_or_else(|| vec![word.clone()], expanded))
-        .collect()
+
+    let mut all = Vec::new();
+    for argument in arguments {
+        match argument.to_str() {
+            Some(text) => all.extend(expanded(text)),
+            None => all.push(argument),
+        }
+    }
+    all
 }
 
-fn expanded(word: &str) -> Vec<OsString> {
+/// Expands `~` and wildcards in one argument, as a Unix shell would have.
+fn expanded(argument: &str) -> Vec<OsString> {
     // Windows takes the end of "C:\My folder\" for an escaped quotation mark.
-    let word = word
+    let argument = argument
         .strip_suffix('"')
         .filter(|rest| !rest.contains('"') && Path::new(rest).is_dir())
-        .unwrap_or(word);
-    let path = if word.starts_with("~/") || word.starts_with("~\\") {
-        typed_path(word)
+        .unwrap_or(argument);
+    let path = if argument.starts_with("~/") || argument.starts_with("~\\") {
+        typed_path(argument)
     } else {
-        word.into()
+        argument.into()
     };
     matches(&path)
         .filter(|found| !found.is_empty())
@@ -51,17 +58,17 @@ fn matches(pattern: &Path) -> Option<Vec<OsString>> {
         return None;
     }
 
-    let name = WildMatch::new_case_insensitive(name);
-    let fits = |file: &OsString| name.matches(&file.to_string_lossy());
-    let names = std::fs::read_dir(pattern.with_file_name("."))
+    let wildcard = WildMatch::new_case_insensitive(name);
+    let mut found = Vec::new();
+    for entry in std::fs::read_dir(pattern.with_file_name("."))
         .ok()?
         .flatten()
-        .map(|entry| entry.file_name());
-    let mut found = Vec::from_iter(
-        names
-            .filter(fits)
-            .map(|name| pattern.with_file_name(name).into_os_string()),
-    );
+    {
+        let file_name = entry.file_name();
+        if wildcard.matches(&file_name.to_string_lossy()) {
+            found.push(pattern.with_file_name(file_name).into_os_string());
+        }
+    }
     found.sort();
     Some(found)
 }
@@ -74,30 +81,33 @@ pub fn typed_path(text: &str) -> PathBuf {
         .strip_prefix('"')
         .and_then(|rest| rest.strip_suffix('"'))
         .unwrap_or(text);
-    let path = PathBuf::from(if cfg!(windows) && text.ends_with(':') {
-        format!("{text}\\")
+    let is_drive = cfg!(windows) && text.ends_with(':');
+    let path = if is_drive {
+        PathBuf::from(format!("{text}\\"))
     } else {
-        text.to_owned()
-    });
-    let mut parts = path.iter();
-    let variable = parts
-        .next()
-        .and_then(|first| first.to_str()?.strip_prefix('%')?.strip_suffix('%'));
-
-    if let Some(folder) = variable
-        .and_then(std::env::var_os)
-        .map(PathBuf::from)
-        .filter(|it| it.is_absolute())
-    {
-        return folder.join(parts.as_path());
+        PathBuf::from(text)
+    };
+    if let Some(expanded) = expand_leading_variable(&path) {
+        return expanded;
     }
 
-    let rest = ["~", "%USERPROFILE%"]
-        .iter()
-        .find_map(|own| path.strip_prefix(own).ok());
-    std::env::home_dir()
-        .unwrap_or_default()
-        .join(rest.unwrap_or(&path))
+    let relative = path
+        .strip_prefix("~")
+        .or_else(|_| path.strip_prefix("%USERPROFILE%"))
+        .unwrap_or(&path);
+    std::env::home_dir().unwrap_or_default().join(relative)
+}
+
+/// Replaces a first component such as `%APPDATA%`, if that variable holds an absolute path.
+fn expand_leading_variable(path: &Path) -> Option<PathBuf> {
+    let mut parts = path.iter();
+    let name = parts
+        .next()?
+        .to_str()?
+        .strip_prefix('%')?
+        .strip_suffix('%')?;
+    let folder = PathBuf::from(std::env::var_os(name)?);
+    folder.is_absolute().then(|| folder.join(parts.as_path()))
 }
 
 #[cfg(test)]

@@ -52,8 +52,8 @@ impl Signals {
     /// Waits for the signal that stops the node. A further SIGINT exits at once, which is safe
     /// because acknowledged writes are durable.
     pub async fn farewell(mut self) -> Farewell {
-        let told = self.next().await;
-        self.leave(told)
+        let signal = self.next().await;
+        self.leave(signal)
     }
 
     /// Like [`Self::farewell`], for a company's node or a market. Each SIGHUP calls `reload`, also
@@ -65,45 +65,49 @@ impl Signals {
         mut self,
         reload: impl AsyncFn(),
     ) -> io::Result<impl Future<Output = Farewell>> {
-        let is_at_terminal = !self.hear_hang_up()? && terminal::is_present();
+        let is_at_terminal = !self.listen_for_hang_up()? && terminal::is_present();
         Ok(async move {
             let mut watched_until = Instant::now();
-            let told = loop {
-                let closed = async {
-                    while is_at_terminal && Instant::now() < watched_until {
-                        if !terminal::is_present() {
-                            return;
-                        }
-                        sleep(WATCH_EVERY).await;
+            let signal = loop {
+                let signal = tokio::select! {
+                    signal = self.next() => signal,
+                    () = terminal_closed(watched_until), if is_at_terminal => {
+                        break StopSignal::HangUp;
                     }
-                    std::future::pending().await
                 };
-
-                let told = tokio::select! {
-                    told = self.next() => told,
-                    () = closed => break StopSignal::HangUp,
-                };
-                if told != StopSignal::HangUp || cfg!(windows) {
-                    break told;
+                if signal != StopSignal::HangUp || cfg!(windows) {
+                    break signal;
                 }
 
                 reload().await;
                 watched_until = Instant::now() + CLOSES_WITHIN;
             };
-            self.leave(told)
+            self.leave(signal)
         })
     }
 
-    fn leave(mut self, told: StopSignal) -> Farewell {
+    /// Makes a further SIGINT exit at once, and returns what this signal means.
+    fn leave(mut self, signal: StopSignal) -> Farewell {
         tokio::spawn(async move {
             while self.next().await != StopSignal::Interrupt {}
             std::process::exit(INTERRUPTED);
         });
-        match told {
+        match signal {
             StopSignal::Terminate | StopSignal::HangUp => Farewell::Terminated,
             StopSignal::Interrupt => Farewell::Interrupted,
         }
     }
+}
+
+/// Returns if the terminal closes before the deadline, and otherwise never.
+async fn terminal_closed(deadline: Instant) {
+    while Instant::now() < deadline {
+        if !terminal::is_present() {
+            return;
+        }
+        sleep(WATCH_EVERY).await;
+    }
+    std::future::pending().await
 }
 
 #[cfg(test)]

@@ -42,7 +42,7 @@ pub fn restore_terminal() {
 }
 
 /// Runs a prompt that turns off the echo, and saves the settings for [`restore_terminal`].
-pub fn unseen<T>(ask: impl FnOnce() -> T) -> T {
+pub fn unseen<T>(prompt: impl FnOnce() -> T) -> T {
     // Without a terminal there is nothing to restore.
     if let Ok(terminal) = system::open()
         && let Some(former) = system::settings(&terminal)
@@ -50,13 +50,13 @@ pub fn unseen<T>(ask: impl FnOnce() -> T) -> T {
         let _ = TERMINAL.set((terminal, former));
     }
     IS_ASKED.store(true, Ordering::SeqCst);
-    let answer = ask();
+    let answer = prompt();
     IS_ASKED.store(false, Ordering::SeqCst);
     answer
 }
 
 /// Like [`unseen`], for a process without signal handlers. Ctrl-C and SIGTERM end it only after the
 /// terminal is restored.
-pub fn interrupted_after<T>(ask: impl FnOnce() -> io::Result<T>) -> io::Result<T> {
-    system::interrupted_after(|| unseen(ask))
+pub fn interrupted_after<T>(prompt: impl FnOnce() -> io::Result<T>) -> io::Result<T> {
+    system::guard_prompt(|| unseen(prompt))
 }

@@ -75,7 +75,7 @@ pub fn is_one_of(error: &io::Error, codes: &[u32]) -> bool {
 ///
 /// # Safety
 /// Nothing else may close it.
-pub unsafe fn owned(handle: HANDLE) -> io::Result<OwnedHandle> {
+pub unsafe fn own_handle(handle: HANDLE) -> io::Result<OwnedHandle> {
     check((!handle.is_null() && handle != INVALID_HANDLE_VALUE).into())?;
     // SAFETY: the handle is open, and the caller gives it up.
     Ok(unsafe { OwnedHandle::from_raw_handle(handle) })
@@ -103,21 +103,22 @@ pub fn open(path: &Path, rights: u32) -> io::Result<File> {
 /// The number of the volume and the number of the file that a path leads to.
 pub fn identity(path: &Path) -> io::Result<(u32, u64)> {
     let file = open(path, 0)?;
-    let mut about = BY_HANDLE_FILE_INFORMATION::default();
-    // SAFETY: the handle is open, and `about` outlives the call.
-    check(unsafe { GetFileInformationByHandle(file.as_raw_handle(), &raw mut about) })?;
-    Ok((
-        about.dwVolumeSerialNumber,
-        u64::from(about.nFileIndexHigh) << 32 | u64::from(about.nFileIndexLow),
-    ))
+    let mut info = BY_HANDLE_FILE_INFORMATION::default();
+    // SAFETY: the handle is open, and `info` outlives the call.
+    check(unsafe { GetFileInformationByHandle(file.as_raw_handle(), &raw mut info) })?;
+
+    let file_index = (u64::from(info.nFileIndexHigh) << 32) | u64::from(info.nFileIndexLow);
+    Ok((info.dwVolumeSerialNumber, file_index))
 }
 
 /// Opens the access token of a process.
-pub fn token(process: HANDLE, rights: u32) -> io::Result<OwnedHandle> {
+pub fn open_token(process: HANDLE, rights: u32) -> io::Result<OwnedHandle> {
     let mut token = null_mut();
     // SAFETY: a wrong handle makes the call fail. It writes a new handle to `token`, which outlives
     // it.
-    unsafe { check(OpenProcessToken(process, rights, &raw mut token)).and_then(|()| owned(token)) }
+    unsafe {
+        check(OpenProcessToken(process, rights, &raw mut token)).and_then(|()| own_handle(token))
+    }
 }
 
 /// The SID of this process's user.
@@ -130,10 +131,10 @@ pub fn own_sid() -> &'static str {
 /// The SID of the user as whom a process runs.
 pub fn user_of(process: HANDLE) -> io::Result<String> {
     // The SID follows the structure, and has at most 68 bytes.
-    let token = token(process, TOKEN_QUERY)?;
+    let token = open_token(process, TOKEN_QUERY)?;
     let mut buffer = [0_u64; 16];
     let mut length = 0;
-    let at = buffer.as_mut_ptr().cast::<c_void>();
+    let pointer = buffer.as_mut_ptr().cast::<c_void>();
     let size = size_of_val(&buffer) as u32;
 
     // SAFETY: the buffer is aligned for a `TOKEN_USER` and has this size. After a success it holds
@@ -142,11 +143,11 @@ pub fn user_of(process: HANDLE) -> io::Result<String> {
         check(GetTokenInformation(
             token.as_raw_handle(),
             TokenUser,
-            at,
+            pointer,
             size,
             &raw mut length,
         ))?;
-        user((*at.cast::<TOKEN_USER>()).User.Sid)
+        sid_to_string((*pointer.cast::<TOKEN_USER>()).User.Sid)
     }
 }
 
@@ -154,7 +155,7 @@ pub fn user_of(process: HANDLE) -> io::Result<String> {
 ///
 /// # Safety
 /// `sid` must be null, or point to a SID.
-unsafe fn user(sid: PSID) -> io::Result<String> {
+unsafe fn sid_to_string(sid: PSID) -> io::Result<String> {
     if sid.is_null() {
         return Err(io::ErrorKind::NotFound.into());
     }
@@ -177,26 +178,36 @@ impl Descriptor {
     /// Parses the Security Descriptor Definition Language.
     pub fn parse(sddl: &str) -> io::Result<Self> {
         let text = wide(sddl);
-        let mut made = null_mut();
+        let mut descriptor = null_mut();
         let convert = ConvertStringSecurityDescriptorToSecurityDescriptorW;
-        // SAFETY: the text has a final zero, and both it and `made` outlive the call.
-        check(unsafe { convert(text.as_ptr(), SDDL_REVISION_1, &raw mut made, null_mut()) })
-            .map(|()| Self(made))
+        // SAFETY: the text has a final zero, and both it and `descriptor` outlive the call.
+        check(unsafe {
+            convert(
+                text.as_ptr(),
+                SDDL_REVISION_1,
+                &raw mut descriptor,
+                null_mut(),
+            )
+        })?;
+        Ok(Self(descriptor))
     }
 
     /// This user owns the object and has all rights. Nobody else has any, and nothing is inherited
-    /// from above. With `is_directory`, all that is made inside gets the same. If the directory is
-    /// made with it, no process below the usual integrity level, such as a reader, may read there.
-    pub fn private(is_directory: bool) -> io::Result<Self> {
+    /// from above.
+    pub fn private() -> io::Result<Self> {
         let me = own_sid();
-        Self::parse(&match is_directory {
-            true => format!("O:{me}D:P(A;OICI;FA;;;{me})S:(ML;OICI;NRNW;;;ME)"),
-            false => format!("O:{me}D:P(A;;FA;;;{me})"),
-        })
+        Self::parse(&format!("O:{me}D:P(A;;FA;;;{me})"))
     }
 
-    /// That of a file, a directory or a pipe that is open with `READ_CONTROL`.
-    pub fn of(object: &(impl AsRawHandle + ?Sized)) -> io::Result<Self> {
+    /// Like [`Self::private`], and all that is made inside gets the same. If the directory is made
+    /// with it, no process below the usual integrity level, such as a reader, may read there.
+    pub fn private_directory() -> io::Result<Self> {
+        let me = own_sid();
+        Self::parse(&format!("O:{me}D:P(A;OICI;FA;;;{me})S:(ML;OICI;NRNW;;;ME)"))
+    }
+
+    /// Reads the descriptor of a file, a directory or a pipe that is open with `READ_CONTROL`.
+    pub fn from_object(object: &(impl AsRawHandle + ?Sized)) -> io::Result<Self> {
         let handle = object.as_raw_handle();
         let mut found = null_mut();
         let parts = OWNER_SECURITY_INFORMATION | DACL_SECURITY_INFORMATION;
@@ -219,6 +230,7 @@ impl Descriptor {
         Ok(Self(found))
     }
 
+    /// The SID of the object's owner.
     pub fn owner(&self) -> io::Result<String> {
         let mut owner = null_mut();
         let mut is_default = 0;
@@ -229,7 +241,7 @@ impl Descriptor {
                 &raw mut owner,
                 &raw mut is_default,
             ))
-            .and_then(|()| user(owner))
+            .and_then(|()| sid_to_string(owner))
         }
     }
 
@@ -253,7 +265,10 @@ impl Descriptor {
                 if [ACCESS_ALLOWED_ACE_TYPE, ACCESS_ALLOWED_CALLBACK_ACE_TYPE]
                     .contains(&(*entry).Header.AceType.into())
                 {
-                    allowed.push((user((&raw mut (*entry).SidStart).cast())?, (*entry).Mask));
+                    allowed.push((
+                        sid_to_string((&raw mut (*entry).SidStart).cast())?,
+                        (*entry).Mask,
+                    ));
                 }
             }
         }
@@ -277,6 +292,7 @@ impl Descriptor {
         }
     }
 
+    /// The discretionary access control list, or null if there is none.
     fn list(&self) -> io::Result<*mut ACL> {
         let mut is_present = 0;
         let mut list = null_mut();

@@ -37,6 +37,7 @@ const CANDIDATES_MAX: usize = 20_000;
 /// Side of a finder pattern, by the standard.
 const FINDER_PATTERN_MODULES: f32 = 7.0;
 
+/// What the search of one picture found.
 pub(super) enum Look {
     Text(Zeroizing<String>),
     /// Three finder patterns are arranged like a code, but it could not be decoded.
@@ -79,15 +80,16 @@ impl Effort {
         let binarizer = HybridBinarizer::new(source);
         let modules = binarizer.get_black_matrix().ok()?;
         let candidates = GenerateFinderPatternSets(&mut finder_patterns(modules)?);
+
         let tried = candidates.len().min(self.candidates_left);
         self.candidates_left -= tried;
         let text = candidates[..tried].iter().find_map(|candidate| {
-            unless_it_panics(|| {
+            let decode = || {
                 let sampled = SampleQR(modules, candidate).ok()?;
                 let decoded = Decode(sampled.getBits()).ok()?;
                 decoded.isValid().then(|| Zeroizing::new(decoded.text()))
-            })
-            .flatten()
+            };
+            unless_it_panics(decode).flatten()
         });
 
         if let Some(text) = text {
@@ -146,16 +148,17 @@ thread_local! {
 pub(super) fn unless_it_panics<T>(decoder: impl FnOnce() -> T) -> Option<T> {
     static HOOK: Once = Once::new();
     HOOK.call_once(|| {
-        let before = panic::take_hook();
+        let previous_hook = panic::take_hook();
         panic::set_hook(Box::new(move |panic| {
             if !PANIC_IS_CAUGHT.get() {
-                before(panic);
+                previous_hook(panic);
             }
         }));
     });
-    let outside = PANIC_IS_CAUGHT.replace(true);
+
+    let was_caught = PANIC_IS_CAUGHT.replace(true);
     let outcome = panic::catch_unwind(AssertUnwindSafe(decoder));
-    PANIC_IS_CAUGHT.set(outside);
+    PANIC_IS_CAUGHT.set(was_caught);
     outcome.ok()
 }
 

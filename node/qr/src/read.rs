@@ -66,7 +66,11 @@ pub enum ReadError {
     NoCode { width: u32, height: u32 },
 }
 
-/// Returns the text of the QR code in a picture file.
+/// Returns the text of the QR code in a PNG or JPEG file. The text is wiped when it is dropped,
+/// since it may be a secret.
+///
+/// # Errors
+/// A [`ReadError`] if the file is no picture, exceeds a limit, or shows no code.
 pub fn read(file: &[u8]) -> Result<Zeroizing<String>, ReadError> {
     if file.len() > PICTURE_SIZE_MAX_BYTES {
         return Err(ReadError::TooManyBytes {
@@ -78,10 +82,10 @@ pub fn read(file: &[u8]) -> Result<Zeroizing<String>, ReadError> {
     let width = picture.width();
     let height = picture.height();
     let greys = unless_it_panics(|| grounds(picture)).unwrap_or_default();
-    let mut effort = Effort::of_pixels(PIXELS_SEARCHED_MAX);
+    let mut budget = Effort::of_pixels(PIXELS_SEARCHED_MAX);
     greys
         .iter()
-        .find_map(|grey| Search::new(grey, &mut effort).everywhere())
+        .find_map(|grey| Search::new(grey, &mut budget).everywhere())
         .ok_or(ReadError::NoCode { width, height })
 }
 
@@ -111,22 +115,24 @@ fn grounds(picture: DynamicImage) -> Vec<GrayImage> {
     }
 
     let picture = picture.into_luma_alpha8();
-    let laid_on = |ground: u32| {
+    let laid_on = |background: u32| {
         GrayImage::from_fn(picture.width(), picture.height(), |x, y| {
             let [grey, alpha] = picture.get_pixel(x, y).0.map(u32::from);
-            let mixed = (grey * alpha + ground * (255 - alpha)) / 255;
+            let mixed = (grey * alpha + background * (255 - alpha)) / 255;
             image::Luma([u8::try_from(mixed).expect("a mean of two bytes is a byte")])
         })
     };
     vec![laid_on(255), laid_on(0)]
 }
 
+/// The search of one greyscale picture through its variants.
 struct Search<'a> {
     grey: &'a GrayImage,
     effort: &'a mut Effort,
     unread: Option<Unread>,
 }
 
+/// The first code that was found but could not be decoded.
 #[derive(Clone, Copy)]
 struct Unread {
     /// The size of its modules in the original picture.
@@ -141,10 +147,10 @@ enum Polarity {
 }
 
 impl<'a> Search<'a> {
-    fn new(grey: &'a GrayImage, effort: &'a mut Effort) -> Self {
+    fn new(grey: &'a GrayImage, budget: &'a mut Effort) -> Self {
         Self {
             grey,
-            effort,
+            effort: budget,
             unread: None,
         }
     }
@@ -188,14 +194,8 @@ impl<'a> Search<'a> {
         SHARPENINGS
             .into_iter()
             .find_map(|(radius_modules, strength)| {
-                let smear = imageops::fast_blur(&scaled, radius_modules * SHARPENED_MODULE_PIXELS);
-                let mut sharp = scaled.clone();
-                for (pixel, smeared) in sharp.iter_mut().zip(smear.iter()) {
-                    let here = f32::from(*pixel);
-                    let around = f32::from(*smeared);
-                    *pixel = (here + strength * (here - around)).clamp(0.0, 255.0) as u8;
-                }
-
+                let sharp =
+                    unsharp_mask(&scaled, radius_modules * SHARPENED_MODULE_PIXELS, strength);
                 match polarity {
                     Polarity::Picture => self.once(&sharp, scale, polarity),
                     Polarity::Negative => self.once(&negative(&sharp), scale, polarity),
@@ -203,6 +203,7 @@ impl<'a> Search<'a> {
             })
     }
 
+    /// Searches one variant, and remembers the first code that it finds but can't decode.
     fn once(
         &mut self,
         grey: &GrayImage,
@@ -241,6 +242,18 @@ impl<'a> Search<'a> {
             imageops::resize(self.grey, width, height, filter)
         })
     }
+}
+
+/// Sharpens a picture by amplifying its difference from a blurred copy.
+fn unsharp_mask(grey: &GrayImage, radius_pixels: f32, strength: f32) -> GrayImage {
+    let blurred = imageops::fast_blur(grey, radius_pixels);
+    let mut sharp = grey.clone();
+    for (pixel, blurred_pixel) in sharp.iter_mut().zip(blurred.iter()) {
+        let here = f32::from(*pixel);
+        let around = f32::from(*blurred_pixel);
+        *pixel = (here + strength * (here - around)).clamp(0.0, 255.0) as u8;
+    }
+    sharp
 }
 
 fn negative(grey: &GrayImage) -> GrayImage {

@@ -138,10 +138,10 @@ impl Code {
 
     /// The module at a position that includes the quiet zone. Everything outside the code is light.
     fn module(&self, margin: Margin, column: usize, row: usize) -> Color {
-        let inside = |place: usize| {
-            place
+        let inside = |position: usize| {
+            position
                 .checked_sub(margin.modules())
-                .filter(|place| *place < self.0.width())
+                .filter(|position| *position < self.0.width())
         };
         match (inside(column), inside(row)) {
             (Some(column), Some(row)) => self.0[(column, row)],

@@ -71,7 +71,8 @@ const HEADINGS: [Group; 11] = [
     ("help-group-tools", "agent mcp completions man"),
     (
         "help-group-company",
-        "reach code customers downloads recipients breach intents offers review staff audit keys systems mirror store",
+        "reach code customers downloads recipients breach intents offers review \
+         staff audit keys systems mirror store",
     ),
 ];
 
@@ -83,12 +84,11 @@ pub fn grammar() -> Command {
         .short('V')
         .long("version")
         .action(ArgAction::Version);
-    with_rules(
-        Arguments::command()
-            .version(env!("CARGO_PKG_VERSION"))
-            .disable_version_flag(true)
-            .arg(version),
-    )
+    let command = Arguments::command()
+        .version(env!("CARGO_PKG_VERSION"))
+        .disable_version_flag(true)
+        .arg(version);
+    with_rules(command)
 }
 
 /// Adds `--help` to a command and to those below it, and refuses empty names.
@@ -102,23 +102,29 @@ fn with_rules(command: Command) -> Command {
         .disable_help_subcommand(true)
         .arg(help);
     command.mut_subcommands(with_rules).mut_args(|arg| {
-        // Free text may be empty. Every other argument names something, and so do options that take
-        // a name.
-        let names_something = !arg.is_hide_set()
-            && arg.get_value_parser().type_id() == ValueParser::string().type_id()
-            && arg
-                .get_value_names()
-                .is_some_and(|names| match names[0].as_str() {
-                    "PATH" | "PEER" | "PETNAME" => true,
-                    "TEXT" | "LINK" => false,
-                    _ => arg.is_positional(),
-                });
-        if names_something {
+        if takes_name(&arg) {
             arg.value_parser(NonEmptyStringValueParser::new())
         } else {
             arg
         }
     })
+}
+
+/// Whether an argument's value names something, and so must not be empty. Free text may be.
+fn takes_name(arg: &Arg) -> bool {
+    let is_string = arg.get_value_parser().type_id() == ValueParser::string().type_id();
+    if arg.is_hide_set() || !is_string {
+        return false;
+    }
+
+    let Some(value_names) = arg.get_value_names() else {
+        return false;
+    };
+    match value_names[0].as_str() {
+        "PATH" | "PEER" | "PETNAME" => true,
+        "TEXT" | "LINK" => false,
+        _ => arg.is_positional(),
+    }
 }
 
 /// The whole command with its texts in that language.
@@ -127,26 +133,27 @@ pub fn command(lang: Lang) -> Command {
     let command = grammar();
     let messages = Messages::of(lang);
     let template = overview(&COMMON, &command, messages);
-    let with_texts = |verb: Command| {
-        let name = verb.get_name().to_owned();
-        let verb = texts(verb, &name, messages)
-            .subcommand_help_heading(messages.text("help-heading-commands"));
-        verb.mut_subcommands(|action| {
-            let id = format!("{name}-{}", action.get_name());
-            texts(action, &id, messages)
-        })
-    };
+    let footer = ["help-other-commands", "help-first-steps", "help-exit-codes"]
+        .map(|id| messages.text(id))
+        .join("\n\n");
 
     texts(command, "allod", messages)
         .help_template(template)
-        .after_help(
-            ["help-other-commands", "help-first-steps", "help-exit-codes"]
-                .map(|id| messages.text(id))
-                .join("\n\n"),
-        )
+        .after_help(footer)
         .subcommand_value_name(messages.text("help-value-command"))
         .subcommand_help_heading(messages.text("help-heading-commands"))
-        .mut_subcommands(with_texts)
+        .mut_subcommands(|verb| localize_verb(verb, messages))
+}
+
+/// Adds the texts to a top-level command and to its subcommands.
+fn localize_verb(verb: Command, messages: &Messages) -> Command {
+    let name = verb.get_name().to_owned();
+    texts(verb, &name, messages)
+        .subcommand_help_heading(messages.text("help-heading-commands"))
+        .mut_subcommands(|action| {
+            let id = format!("{name}-{}", action.get_name());
+            texts(action, &id, messages)
+        })
 }
 
 /// Like [`command`], with the details that `--help` and the manual add.
@@ -189,17 +196,20 @@ fn overview(groups: &[Group], all: &Command, messages: &Messages) -> String {
         Command::new(format!("{names:width$}")).about(messages.text(format!("help-{verb}")))
     };
 
-    let groups = String::from_iter(groups.iter().map(|(id, verbs)| {
+    let mut sections = String::new();
+    for (id, verbs) in groups {
         let group = Command::new("allod")
             .disable_help_subcommand(true)
             .subcommands(verbs.split(' ').map(row));
         let rows = group.help_template("{subcommands}").render_help();
-        format!("{}\n{}\n", heading(id), rows.ansi())
-    }));
+        sections.push_str(&format!("{}\n{}\n", heading(id), rows.ansi()));
+    }
+
     let usage = messages.text("help-heading-usage");
     let options = heading("help-heading-options");
     format!(
-        "{{about-with-newline}}\n{usage} {{usage}}\n\n{groups}{options}\n{{options}}{{after-help}}"
+        "{{about-with-newline}}\n{usage} {{usage}}\n\n\
+         {sections}{options}\n{{options}}{{after-help}}"
     )
 }
 
@@ -211,6 +221,7 @@ fn names_of(verb: &str, all: &Command) -> String {
     command.get_name_and_visible_aliases().join(", ")
 }
 
+/// Adds the catalogue's texts under this id to a command and to its arguments.
 fn texts(command: Command, id: &str, messages: &Messages) -> Command {
     let template = format!(
         "{{about-with-newline}}\n{} {{usage}}\n\n{{all-args}}{{after-help}}",
@@ -219,50 +230,61 @@ fn texts(command: Command, id: &str, messages: &Messages) -> Command {
     let command = command
         .about(messages.text(format!("help-{id}")))
         .help_template(template);
-    let mut place = 0;
+
+    let mut position = 0;
     command.mut_args(|arg| {
         if arg.is_hide_set() {
             return arg;
         }
-
-        place += 1;
-        // The command's own options come first, in their declared order, and the global ones last.
-        let order = match arg.get_id().as_str() {
-            "home" | "json" | "lang" => 800,
-            "help" | "version" => 900,
-            _ => 0,
-        };
-        let heading = messages.text(if arg.is_positional() {
-            "help-heading-arguments"
-        } else {
-            "help-heading-options"
-        });
-        let option = arg.get_id().as_str().replace('_', "-");
-        let own = format!("help-{id}-{option}");
-        let shared = format!("help-any-{option}");
-        let text = messages.text(if messages.has(&own) { &own } else { &shared });
-        let takes_values = arg.get_action().takes_values();
-        arg.help(text)
-            .help_heading(heading)
-            .display_order(order + place)
-            .hide_possible_values(takes_values)
-            .hide_default_value(takes_values)
+        position += 1;
+        localize_argument(arg, id, position, messages)
     })
+}
+
+/// Adds its text, its heading and its position in the help to an argument of a command.
+fn localize_argument(arg: Arg, command_id: &str, position: usize, messages: &Messages) -> Arg {
+    // The command's own options come first, in their declared order, and the global ones last.
+    let group_order = match arg.get_id().as_str() {
+        "home" | "json" | "lang" => 800,
+        "help" | "version" => 900,
+        _ => 0,
+    };
+    let heading_id = if arg.is_positional() {
+        "help-heading-arguments"
+    } else {
+        "help-heading-options"
+    };
+
+    let option = arg.get_id().as_str().replace('_', "-");
+    let own_id = format!("help-{command_id}-{option}");
+    let shared_id = format!("help-any-{option}");
+    let text_id = if messages.has(&own_id) {
+        &own_id
+    } else {
+        &shared_id
+    };
+
+    let takes_values = arg.get_action().takes_values();
+    arg.help(messages.text(text_id))
+        .help_heading(messages.text(heading_id))
+        .display_order(group_order + position)
+        .hide_possible_values(takes_values)
+        .hide_default_value(takes_values)
 }
 
 /// The text below a command's help, with further notes and its JSON keys.
 fn after_help(verb: &str, messages: &Messages) -> String {
+    let mut parts = Vec::new();
+    parts.extend(messages.find(&format!("help-{verb}-more")));
+
     let keys = allod_cli::notes(verb).json_keys();
-    let json = (!keys.is_empty()).then(|| messages.text(msg!("help-json", keys)));
-    let parts = Vec::from_iter(
-        messages
-            .find(&format!("help-{verb}-more"))
-            .into_iter()
-            .chain(json),
-    );
+    if !keys.is_empty() {
+        parts.push(messages.text(msg!("help-json", keys)));
+    }
     parts.join("\n\n").trim_end().to_owned()
 }
 
+/// Adds the exit codes to a command's man page. The main page has them already.
 fn with_exit_codes(command: Command, messages: &Messages) -> Command {
     if command.get_name() == "allod" {
         return command;
@@ -272,13 +294,11 @@ fn with_exit_codes(command: Command, messages: &Messages) -> Command {
         .get_after_long_help()
         .map(ToString::to_string)
         .unwrap_or_default();
-    command.after_long_help(
-        format!("{after}\n\n{}", messages.text("help-exit-codes"))
-            .trim_start()
-            .to_owned(),
-    )
+    let text = format!("{after}\n\n{}", messages.text("help-exit-codes"));
+    command.after_long_help(text.trim_start().to_owned())
 }
 
+/// Runs `completions`, which prints a script for a shell.
 pub(super) fn completions(args: Completions) -> Done {
     let mut script = Vec::new();
     clap_complete::generate(args.shell, &mut command(lang()), "allod", &mut script);
@@ -293,19 +313,19 @@ pub(super) fn man(args: Man) -> Done {
         return pages(&all, &directory, "allod");
     }
 
-    let page = match &args.verb {
-        None => all,
-        Some(verb) => all
-            .find_subcommand(verb)
-            .map(|found| {
-                found
-                    .clone()
-                    .display_name(format!("allod-{}", found.get_name()))
-            })
-            .ok_or_else(|| {
-                CliError::usage(msg!("cli-unknown-verb", verb, help = "allod --help"))
-            })?,
+    let Some(verb) = &args.verb else {
+        return print_bytes(&render(all)?);
     };
+    let Some(found) = all.find_subcommand(verb) else {
+        return Err(CliError::usage(msg!(
+            "cli-unknown-verb",
+            verb,
+            help = "allod --help"
+        )));
+    };
+    let page = found
+        .clone()
+        .display_name(format!("allod-{}", found.get_name()));
     print_bytes(&render(page)?)
 }
 
@@ -315,13 +335,12 @@ fn render(page: Command) -> Done<Vec<u8>> {
     Ok(text)
 }
 
+/// Writes a command's man page, and for `allod` itself also those of its commands.
 fn pages(command: &Command, directory: &Path, name: &str) -> Done {
     let path = directory.join(format!("{name}.1"));
-    fs::write(
-        &path,
-        render(command.clone().display_name(name.to_owned()))?,
-    )
-    .at_path(&path)?;
+    let page = render(command.clone().display_name(name.to_owned()))?;
+    fs::write(&path, page).at_path(&path)?;
+
     if name == "allod" {
         for verb in command.get_subcommands() {
             pages(verb, directory, &format!("{name}-{}", verb.get_name()))?;

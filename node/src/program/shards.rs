@@ -30,20 +30,18 @@ const OF_ONE_SHARD: [&str; 11] = [
     "import",
 ];
 
-/// What a command names, with its subcommands.
+/// The names and ids in the arguments of a command and of its subcommands.
 fn named(matches: &ArgMatches) -> Vec<&str> {
-    let values = NAMING
-        .iter()
-        .filter_map(|name| matches.try_get_raw(name).ok()?)
-        .flatten();
-    let below = matches
-        .subcommand()
-        .into_iter()
-        .flat_map(|(_, below)| named(below));
-    values
-        .filter_map(|value| value.to_str())
-        .chain(below)
-        .collect()
+    let mut names = Vec::new();
+    for argument in NAMING {
+        if let Ok(Some(values)) = matches.try_get_raw(argument) {
+            names.extend(values.filter_map(|value| value.to_str()));
+        }
+    }
+    if let Some((_, subcommand)) = matches.subcommand() {
+        names.extend(named(subcommand));
+    }
+    names
 }
 
 /// Keeps the session to the shard of the id that the command names, or says that it covers this
@@ -51,9 +49,10 @@ fn named(matches: &ArgMatches) -> Vec<&str> {
 /// shard is asked for.
 pub async fn before(session: &Session, matches: &ArgMatches) -> Done<bool> {
     let verb = matches.subcommand_name().unwrap_or_default();
-    let named = named(matches);
-    if named.is_empty() && !OF_ONE_SHARD.contains(&verb) || !session.home.join(MARKS_FILE).exists()
-    {
+    let names = named(matches);
+    let covers_one_shard = OF_ONE_SHARD.contains(&verb);
+    let depends_on_shard = covers_one_shard || !names.is_empty();
+    if !depends_on_shard || !session.home.join(MARKS_FILE).exists() {
         return Ok(false);
     }
 
@@ -65,10 +64,8 @@ pub async fn before(session: &Session, matches: &ArgMatches) -> Done<bool> {
         return Ok(false);
     }
 
-    if let Some(id) = named
-        .iter()
-        .find(|name| FOUND.iter().any(|prefix| name.starts_with(prefix)))
-    {
+    let is_id = |name: &str| FOUND.iter().any(|prefix| name.starts_with(prefix));
+    if let Some(id) = names.iter().find(|name| is_id(name)) {
         let found = session.client.afresh().call(FindShard::new(id)).await;
         if let Some(shard) = found.explained(session)?.shard {
             session.client.keep_to(shard);
@@ -79,11 +76,13 @@ pub async fn before(session: &Session, matches: &ArgMatches) -> Done<bool> {
         return Ok(false);
     }
 
-    if OF_ONE_SHARD.contains(&verb) {
+    if covers_one_shard {
         remark(msg!("shards-only-this", shard, count = shards.len()));
         return Ok(false);
     }
-    Ok(named.iter().any(|name| name.get(1..2) != Some("-")))
+
+    // Every id begins with a letter and a dash.
+    Ok(names.iter().any(|name| name.get(1..2) != Some("-")))
 }
 
 /// Says which shards an answer has left out, or why a name may not have been found.

@@ -20,40 +20,37 @@ fn options(typed: &[OsString]) -> impl Iterator<Item = &str> {
     typed
         .iter()
         .skip(1)
-        .take_while(|word| *word != "--")
-        .filter_map(|word| word.to_str())
+        .take_while(|argument| *argument != "--")
+        .filter_map(|argument| argument.to_str())
 }
 
 /// Whether `--json` was given. This works even if the other arguments can't be parsed.
 pub fn names_json(typed: &[OsString]) -> bool {
-    options(typed).any(|word| word == "--json")
+    options(typed).any(|argument| argument == "--json")
 }
 
 /// The position of the command's name, after the global options that stand before it.
 fn verb_position(typed: &[OsString]) -> usize {
-    let takes_value = |word: &OsString| word == "--home" || word == "--lang";
-    let mut verb = 1;
-    while let Some(word) = typed
-        .get(verb)
-        .filter(|word| word.to_string_lossy().starts_with('-'))
+    let takes_value = |argument: &OsString| argument == "--home" || argument == "--lang";
+    let mut position = 1;
+    while let Some(argument) = typed.get(position)
+        && argument.to_string_lossy().starts_with('-')
     {
-        verb += if takes_value(word) { 2 } else { 1 };
+        position += if takes_value(argument) { 2 } else { 1 };
     }
-    verb
+    position
 }
 
 /// Whether the line is `help all`, after [`with_help_as_option`] has rewritten it.
 pub fn asks_for_all_commands(typed: &[OsString]) -> bool {
-    typed
-        .get(verb_position(typed))
-        .is_some_and(|word| word == "all")
-        && options(typed).any(|word| word == "--help")
+    let verb = typed.get(verb_position(typed));
+    verb.is_some_and(|verb| verb == "all") && options(typed).any(|option| option == "--help")
 }
 
 /// Rewrites `help`, `help COMMAND` and `version` to the options `--help` and `--version`.
 pub fn with_help_as_option(mut typed: Vec<OsString>) -> Vec<OsString> {
     let verb = verb_position(&typed);
-    let option = match typed.get(verb).and_then(|word| word.to_str()) {
+    let option = match typed.get(verb).and_then(|argument| argument.to_str()) {
         Some("help") => "--help",
         Some("version") => "--version",
         _ => return typed,
@@ -66,14 +63,17 @@ pub fn with_help_as_option(mut typed: Vec<OsString>) -> Vec<OsString> {
 
 /// The language that `--lang` names, if it is supported.
 pub fn names_lang(typed: &[OsString]) -> Option<Lang> {
-    let words: Vec<&str> = options(typed).collect();
-    let joined = words.iter().find_map(|word| word.strip_prefix("--lang="));
-    let apart = words
+    let arguments: Vec<&str> = options(typed).collect();
+    let with_equals = arguments
+        .iter()
+        .find_map(|argument| argument.strip_prefix("--lang="));
+    let with_space = arguments
         .windows(2)
         .find(|pair| pair[0] == "--lang")
         .map(|pair| pair[1]);
-    let asked = joined.or(apart)?;
-    Lang::iter().find(|lang| asked.eq_ignore_ascii_case(lang.as_str()))
+
+    let requested = with_equals.or(with_space)?;
+    Lang::iter().find(|lang| requested.eq_ignore_ascii_case(lang.as_str()))
 }
 
 /// Prints help, or converts clap's error into a [`CliError`].
@@ -88,31 +88,24 @@ pub fn refuse(error: &clap::Error, typed: &[OsString], command: &Command) -> Don
     }
 }
 
+/// Chooses the message for clap's error. `help` is the command line that shows the relevant help.
 fn explain(error: &clap::Error, help: &str) -> Message {
-    let of = |kind: ContextKind| error.get(kind).map(words).unwrap_or_default();
     // Clap writes `<PATH>...` for what may be repeated.
-    let option = of(ContextKind::InvalidArg).replace("...", "");
+    let option = context_text(error, ContextKind::InvalidArg).replace("...", "");
     let facts = facts!(help, option = &option);
     match error.kind() {
         ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand | ErrorKind::MissingSubcommand => {
             "cli-no-verb".into()
         }
-        ErrorKind::UnknownArgument => match of(ContextKind::SuggestedArg) {
-            nearest if nearest.is_empty() => msg!("cli-unknown-option", ..facts),
-            nearest => msg!("cli-unknown-option-near", nearest, ..facts),
-        },
-        ErrorKind::InvalidSubcommand => {
-            let facts = facts.with("verb", of(ContextKind::InvalidSubcommand));
-            match of(ContextKind::SuggestedSubcommand) {
-                nearest if nearest.is_empty() => msg!("cli-unknown-verb", ..facts),
-                // Clap names the most similar one last.
-                all => msg!(
-                    "cli-unknown-verb-near",
-                    nearest = all.rsplit(", ").next().unwrap_or_default(),
-                    ..facts
-                ),
+        ErrorKind::UnknownArgument => {
+            let nearest = context_text(error, ContextKind::SuggestedArg);
+            if nearest.is_empty() {
+                msg!("cli-unknown-option", ..facts)
+            } else {
+                msg!("cli-unknown-option-near", nearest, ..facts)
             }
         }
+        ErrorKind::InvalidSubcommand => explain_unknown_verb(error, facts),
         ErrorKind::MissingRequiredArgument if option.starts_with("--price") => {
             msg!("wishes-price-missing", ..facts)
         }
@@ -120,20 +113,11 @@ fn explain(error: &clap::Error, help: &str) -> Message {
             msg!("companies-set-missing", ..facts)
         }
         ErrorKind::MissingRequiredArgument => missing(&option, facts, help),
-        ErrorKind::InvalidValue | ErrorKind::ValueValidation => match of(ContextKind::InvalidValue)
-        {
-            value if value.is_empty() && option.starts_with('<') => missing(&option, facts, help),
-            value if value.is_empty() => msg!("cli-option-needs-value", ..facts),
-            value => {
-                let facts = facts.with("value", value);
-                match of(ContextKind::ValidValue) {
-                    valid if valid.is_empty() => msg!("cli-bad-option-value", ..facts),
-                    valid => msg!("cli-bad-option-word", valid, ..facts),
-                }
-            }
-        },
+        ErrorKind::InvalidValue | ErrorKind::ValueValidation => {
+            explain_invalid_value(error, &option, facts, help)
+        }
         ErrorKind::ArgumentConflict => {
-            let other = of(ContextKind::PriorArg);
+            let other = context_text(error, ContextKind::PriorArg);
             if other == option || other.is_empty() {
                 msg!("cli-option-twice", ..facts)
             } else {
@@ -149,11 +133,43 @@ fn explain(error: &clap::Error, help: &str) -> Message {
     }
 }
 
+fn explain_unknown_verb(error: &clap::Error, facts: Facts) -> Message {
+    let facts = facts.with("verb", context_text(error, ContextKind::InvalidSubcommand));
+    let suggestions = context_text(error, ContextKind::SuggestedSubcommand);
+    if suggestions.is_empty() {
+        return msg!("cli-unknown-verb", ..facts);
+    }
+
+    // Clap names the most similar one last.
+    let nearest = suggestions.rsplit(", ").next().unwrap_or_default();
+    msg!("cli-unknown-verb-near", nearest, ..facts)
+}
+
+fn explain_invalid_value(error: &clap::Error, option: &str, facts: Facts, help: &str) -> Message {
+    let value = context_text(error, ContextKind::InvalidValue);
+    if value.is_empty() {
+        let is_positional = option.starts_with('<');
+        return if is_positional {
+            missing(option, facts, help)
+        } else {
+            msg!("cli-option-needs-value", ..facts)
+        };
+    }
+
+    let facts = facts.with("value", value);
+    let valid = context_text(error, ContextKind::ValidValue);
+    if valid.is_empty() {
+        msg!("cli-bad-option-value", ..facts)
+    } else {
+        msg!("cli-bad-option-word", valid, ..facts)
+    }
+}
+
 /// The error for a missing argument, with an example that includes it.
 fn missing(option: &str, facts: Facts, help: &str) -> Message {
     // Clap names it as `<PATH[:TYPE][=VALUE]>`, `--purpose <PURPOSE>` or `<GRANT|PEER>`.
-    let named = option.split_once('<').map_or(option, |(_, value)| value);
-    let what = named
+    let placeholder = option.split_once('<').map_or(option, |(_, value)| value);
+    let what = placeholder
         .split(['>', '['])
         .next()
         .unwrap_or_default()
@@ -173,24 +189,25 @@ fn missing(option: &str, facts: Facts, help: &str) -> Message {
 
 /// `allod COMMAND --help` for the command that was typed.
 fn help_of(typed: &[OsString], command: &Command) -> String {
-    let mut before = "";
-    for word in options(typed) {
-        let is_value = matches!(before, "--home" | "--lang");
-        if !is_value && let Some(found) = command.find_subcommand(word) {
+    let mut previous = "";
+    for argument in options(typed) {
+        let is_value = matches!(previous, "--home" | "--lang");
+        if !is_value && let Some(found) = command.find_subcommand(argument) {
             return format!("allod {} --help", found.get_name());
         }
-        before = word;
+        previous = argument;
     }
     "allod --help".to_owned()
 }
 
-fn words(value: &ContextValue) -> String {
-    match value {
-        ContextValue::String(text) => text.clone(),
-        ContextValue::Strings(texts) => texts.join(", "),
-        ContextValue::StyledStr(text) => text.to_string(),
-        ContextValue::StyledStrs(texts) => allod_api::to_texts(texts).join(", "),
-        ContextValue::Number(number) => number.to_string(),
+/// A piece of an error's context as text. It is empty if the error has none of this kind.
+fn context_text(error: &clap::Error, kind: ContextKind) -> String {
+    match error.get(kind) {
+        Some(ContextValue::String(text)) => text.clone(),
+        Some(ContextValue::Strings(texts)) => texts.join(", "),
+        Some(ContextValue::StyledStr(text)) => text.to_string(),
+        Some(ContextValue::StyledStrs(texts)) => allod_api::to_texts(texts).join(", "),
+        Some(ContextValue::Number(number)) => number.to_string(),
         _ => String::new(),
     }
 }

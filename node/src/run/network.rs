@@ -38,52 +38,35 @@ pub fn start_network(
     background: &Handle,
     dir: &Path,
     settings: &Settings,
-    wanted: &NetworkConfig,
+    config: &NetworkConfig,
     events: &mpsc::Sender<allod_network::NetworkEvent>,
 ) -> Result<(mpsc::Sender<NetworkCommand>, Vec<String>), Failure> {
     const TRIES: u32 = 3;
-    let _there = background.enter();
+    let _runtime = background.enter();
     let kind = settings.kind;
     let listens_later = settings.store.postgres.is_some();
     let remembered = Ports::load(dir);
     let mut ports = remembered.clone();
-    for left in (0..TRIES).rev() {
-        let listen: Vec<_> = match kind {
-            KindWord::Person => wanted
-                .listen
-                .iter()
-                .map(|address| ports.choose(address))
-                .collect(),
-            KindWord::Vendor => {
-                let first = allod_network::ports::free(&mut rng());
-                wanted
-                    .listen
-                    .iter()
-                    .map(|address| ports.keep(address, first))
-                    .collect()
-            }
-        };
-        let may_choose_again = left > 0 && kind == KindWord::Person;
 
+    for attempt in 1..=TRIES {
+        let listen = assign_ports(&mut ports, &config.listen, kind);
+        let mut initial = NetworkConfig {
+            listen: listen.clone(),
+            ..config.clone()
+        };
         if listens_later {
-            let checked = listen
-                .iter()
-                .try_for_each(|address| allod_network::ports::confirm(address));
-            checked.map_err(|error| not_listening(error, kind))?;
+            for address in &listen {
+                allod_network::ports::confirm(address)
+                    .map_err(|error| not_listening(error, kind))?;
+            }
+            initial.listen.clear();
         }
 
-        let config = NetworkConfig {
-            listen: if listens_later {
-                Vec::new()
-            } else {
-                listen.clone()
-            },
-            ..wanted.clone()
-        };
-
-        match allod_network::start(config, events.clone()) {
+        let may_retry = attempt < TRIES && kind == KindWord::Person;
+        match allod_network::start(initial, events.clone()) {
             Ok(network) => {
                 if ports != remembered || !Ports::is_saved(dir) {
+                    // A shard's home has no disk reserve.
                     let _released = (!listens_later).then(|| Reserve::of(dir).release(0));
                     ports.save(dir).with_path(dir)?;
                 }
@@ -91,34 +74,46 @@ pub fn start_network(
             }
             // Another process took the port between choosing and binding it.
             Err(StartError::Listen { address, .. } | StartError::PortTaken { address, .. })
-                if may_choose_again && !wanted.listen.contains(&address) =>
+                if may_retry && !config.listen.contains(&address) =>
             {
-                wanted
-                    .listen
-                    .iter()
-                    .for_each(|address| ports.forget(address));
+                for address in &config.listen {
+                    ports.forget(address);
+                }
             }
             Err(error) => return Err(not_listening(error, kind)),
         }
     }
 
-    Err(NodeRefusal::NetworkFailed {
-        why: "no port was free".to_owned(),
+    let why = "no port was free".to_owned();
+    Err(NodeRefusal::NetworkFailed { why }.into())
+}
+
+/// Fills in the ports that the addresses leave open. A company keeps its port, which its customers
+/// know.
+fn assign_ports(ports: &mut Ports, addresses: &[String], kind: KindWord) -> Vec<String> {
+    match kind {
+        KindWord::Person => addresses
+            .iter()
+            .map(|address| ports.choose(address))
+            .collect(),
+        KindWord::Vendor => {
+            let first_port = allod_network::ports::free(&mut rng());
+            addresses
+                .iter()
+                .map(|address| ports.keep(address, first_port))
+                .collect()
+        }
     }
-    .into())
 }
 
 /// Closes all connections, and waits a moment for that.
 pub async fn shut_down(network: &mpsc::Sender<NetworkCommand>) {
     let (done, closed) = oneshot::channel();
-    let goodbye = async {
-        if network
-            .send(NetworkCommand::Shutdown { done })
-            .await
-            .is_ok()
-        {
+    let closing = async {
+        let sent = network.send(NetworkCommand::Shutdown { done }).await;
+        if sent.is_ok() {
             let _ = closed.await;
         }
     };
-    let _ = timeout(GOODBYE, goodbye).await;
+    let _ = timeout(GOODBYE, closing).await;
 }

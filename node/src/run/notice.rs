@@ -13,13 +13,13 @@ use allod_messages::{Messages, plain};
 /// Prints how to unlock the node and keep it running, and then announces each ask.
 pub async fn tell(event_buffer: Arc<EventBuffer>, messages: &'static Messages, locked: bool) {
     let mut after = event_buffer.newest();
-    let show =
+    let print =
         |line: String| tokio::task::spawn_blocking(move || writeln!(io::stdout().lock(), "{line}"));
     if locked {
-        let _ = show(messages.text("run-locked")).await;
+        let _ = print(messages.text("run-locked")).await;
     }
 
-    let _ = show(messages.text("run-stays")).await;
+    let _ = print(messages.text("run-stays")).await;
     loop {
         let (number, asked) = event_buffer.next_of("asked", after).await;
         after = number;
@@ -27,6 +27,6 @@ pub async fn tell(event_buffer: Arc<EventBuffer>, messages: &'static Messages, l
         let count = asked.selectors.len();
         let peer = plain(asked.peer.as_text());
         let line = messages.text(msg!("asked-of-you", peer, count));
-        let _ = show(line).await;
+        let _ = print(line).await;
     }
 }

@@ -17,7 +17,7 @@ use allod_store::postgres::{DatabaseError, Pace, Shard, Watched};
 use tokio::time::{Instant, sleep};
 use zeroize::Zeroizing;
 
-/// The pause between two looks at the shard. A standby takes over this soon after a clean stop.
+/// The pause between two polls of the shard. A standby takes over this soon after a clean stop.
 const WATCH_EVERY: Duration = Duration::from_millis(500);
 /// How long a stopping node waits for its engine after the lease has lapsed.
 const ENGINE_AWAITED: Duration = Duration::from_secs(1);
@@ -35,6 +35,7 @@ pub async fn open(
         if !database::open_to_others(&settings.url_file, &settings.secret_file).is_empty() {
             tracing::warn!("other users can read the file of the database's URL or of the secret");
         }
+
         let database = database::open(&settings)?;
         database::confirm_own(&database, settings.shard, &node)?;
         Ok(Shard::new(database, settings.shard, &home, Pace::default()).with_path(&home)?)
@@ -52,14 +53,14 @@ pub struct Takeover {
 
 impl Takeover {
     /// Takes over a shard that is free. Unless it may stand by, it waits out a dead writer, and
-    /// says so by `waits`.
+    /// calls `on_wait` when it begins to.
     pub async fn at_start(
         &self,
         may_stand_by: bool,
-        mut waits: Option<impl FnOnce()>,
+        mut on_wait: Option<impl FnOnce()>,
     ) -> Result<(), Failure> {
         let shard = u64::from(self.shard.number());
-        let mut is_said = false;
+        let mut is_announced = false;
         loop {
             match self.watch().await? {
                 Watched::TakenOver(vault) => return self.serve(vault).await,
@@ -67,13 +68,17 @@ impl Takeover {
                 Watched::Filling => return Err(NodeRefusal::ShardFilling { shard }.into()),
                 Watched::Written | Watched::Still if may_stand_by => return Ok(()),
                 Watched::Written => return Err(NodeRefusal::ShardWritten { shard }.into()),
-                Watched::Still if std::mem::replace(&mut is_said, true) => {}
-                Watched::Still => match waits.take() {
-                    Some(waits) => waits(),
+                Watched::Still => {}
+            }
+
+            if !is_announced {
+                is_announced = true;
+                match on_wait.take() {
+                    Some(on_wait) => on_wait(),
                     None => tracing::info!(
                         "the shard has a writer, which gets ten seconds to show that it is alive"
                     ),
-                },
+                }
             }
             sleep(WATCH_EVERY).await;
         }
@@ -96,11 +101,12 @@ impl Takeover {
             // By now another node may serve. Customers who find this one's port open would not look
             // for that one.
             let may_be_replaced = unconfirmed >= Pace::default().takeover;
-            if may_be_replaced == is_listening {
-                is_listening = !may_be_replaced;
-                if may_be_replaced {
-                    let _ = self.node.network.send(NetworkCommand::Hide).await;
-                } else if let Err(failure) = self.listen().await {
+            if is_listening && may_be_replaced {
+                is_listening = false;
+                let _ = self.node.network.send(NetworkCommand::Hide).await;
+            } else if !is_listening && !may_be_replaced {
+                is_listening = true;
+                if let Err(failure) = self.listen().await {
                     return failure;
                 }
             }
@@ -121,24 +127,28 @@ impl Takeover {
         }
     }
 
+    /// Polls the shard until its writer is gone, and then becomes the writer.
     async fn stand_by(&self) -> Result<(), Failure> {
-        let mut was_away = false;
+        let mut was_unreachable = false;
         loop {
             sleep(WATCH_EVERY).await;
-            let is_away = match self.watch().await? {
+            let is_unreachable = match self.watch().await? {
                 Watched::TakenOver(vault) => return self.serve(vault).await,
                 Watched::Unknown(error @ DatabaseError::Damaged(_)) => return Err(error.into()),
                 Watched::Unknown(_) => true,
                 Watched::Written | Watched::Still | Watched::Filling => false,
             };
-            match (std::mem::replace(&mut was_away, is_away), is_away) {
+
+            match (was_unreachable, is_unreachable) {
                 (false, true) => tracing::warn!("the store's database is waited for"),
                 (true, false) => tracing::info!("the store's database answers again"),
                 _ => {}
             }
+            was_unreachable = is_unreachable;
         }
     }
 
+    /// Reads the shard's state once, and takes it over if it is free.
     async fn watch(&self) -> Result<Watched, Failure> {
         let shard = Arc::clone(&self.shard);
         let watched = blocking(move || Ok(shard.watch()?)).await?;
@@ -148,21 +158,24 @@ impl Takeover {
         Ok(watched)
     }
 
-    /// Listens before it opens the engine, which must know its addresses when it first speaks.
+    /// Starts to serve as the shard's writer. It listens before it opens the engine, which needs
+    /// its addresses for its first messages.
     async fn serve(&self, vault: Zeroizing<Vec<u8>>) -> Result<(), Failure> {
         let node = &self.node;
         node.vault_file.take_over(vault);
         let file = Arc::clone(&node.vault_file);
         let vault = with_keys(move || file.open(&Key::None)).await?;
+
         self.listen().await?;
-        node.listening
-            .until(
-                |addresses| addresses.len() >= self.listen.len(),
-                LISTENING_WITHIN,
-            )
-            .await;
-        let opened = node.engine.unlock((node.make_opener)(vault)).await;
-        opened.map_err(|failure| self.shard.ended().map_or(failure, Failure::from))?;
+        let has_all = |addresses: &[String]| addresses.len() >= self.listen.len();
+        node.listening.until(has_all, LISTENING_WITHIN).await;
+
+        let unlocked = node.engine.unlock((node.make_opener)(vault)).await;
+        if let Err(failure) = unlocked {
+            // If the shard was lost meanwhile, that is the cause.
+            return Err(self.shard.ended().map_or(failure, Failure::from));
+        }
+
         node.lease.begin();
         tracing::info!(
             shard = self.shard.number(),
@@ -180,8 +193,8 @@ impl Takeover {
                 Err(StartError::PortTaken { .. }) if began.elapsed() < GOODBYE => {
                     sleep(WATCH_EVERY / 2).await
                 }
-                listens => {
-                    return listens.map_err(|error| not_listening(error, self.node.settings.kind));
+                outcome => {
+                    return outcome.map_err(|error| not_listening(error, self.node.settings.kind));
                 }
             }
         }

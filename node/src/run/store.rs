@@ -71,26 +71,27 @@ impl Storage {
             with_keys(move || open_store(&file, key.as_ref(), &settings, &dir)).await?
         };
 
-        let known = vault
+        let vault_fingerprint = vault
             .as_ref()
             .map(|vault| fingerprint(vault).into())
             .unwrap_or_default();
         let gate = Arc::new(Gate {
-            vault: known,
+            vault: vault_fingerprint,
             from_file: from_file.into(),
             ..Gate::default()
         });
         gate.follow(&*store)?;
-        let place = allod_store::place(settings.store.engine, &dir.join(init::STORE));
-        let place = Some(place.with_path(dir)?);
-        let under = dir.to_owned();
-        let room = DiskWatch::new(move || Space::under(&under));
+
+        let store_file = allod_store::place(settings.store.engine, &dir.join(init::STORE));
+        let store_file = Some(store_file.with_path(dir)?);
+        let watched_dir = dir.to_owned();
+        let room = DiskWatch::new(move || Space::under(&watched_dir));
         let reserve = Reserve::of(dir);
 
         Ok(Self {
             store,
             store_is_new,
-            place,
+            place: store_file,
             shard: None,
             vault_file,
             vault,
@@ -140,26 +141,7 @@ fn open_store(
     let engine = settings.store.engine;
     let store_dir = dir.join(init::STORE);
     settings.confirm_engine(dir)?;
-    let attempt = |must_exist| {
-        let _released =
-            Reserve::of(dir).release(allod_store::size_of_files_bytes(&store_dir) / SNAPSHOT_SHARE);
-        allod_store::open(engine, &store_dir, must_exist)
-    };
-
-    // Another program may take the space that was released before the store does.
-    let open = |must_exist| {
-        let again = |fault| {
-            if fault == StoreFault::Full {
-                attempt(must_exist)
-            } else {
-                Err(fault)
-            }
-        };
-        attempt(must_exist)
-            .or_else(again)
-            .or_else(again)
-            .map_err(start_failure)
-    };
+    let open = |must_exist| open_using_reserve(settings, dir, must_exist);
 
     let Some(key) = key else {
         let store_is_new = allod_store::is_absent(engine, &store_dir);
@@ -184,6 +166,32 @@ fn open_store(
         store,
         store_is_new: false,
     })
+}
+
+/// Opens the store with space from the disk reserve. Another program may take that space first, so
+/// a full disk gets three attempts.
+fn open_using_reserve(
+    settings: &Settings,
+    dir: &Path,
+    must_exist: bool,
+) -> Result<Box<dyn Store>, Failure> {
+    const ATTEMPTS: u32 = 3;
+    let store_dir = dir.join(init::STORE);
+    let if_missing = if must_exist {
+        allod_store::IfMissing::Fail
+    } else {
+        allod_store::IfMissing::Create
+    };
+
+    for _ in 0..ATTEMPTS {
+        let snapshot_bytes = allod_store::size_of_files_bytes(&store_dir) / SNAPSHOT_SHARE;
+        let _released = Reserve::of(dir).release(snapshot_bytes);
+        match allod_store::open(settings.store.engine, &store_dir, if_missing) {
+            Err(StoreFault::Full) => {}
+            outcome => return outcome.map_err(start_failure),
+        }
+    }
+    Err(start_failure(StoreFault::Full))
 }
 
 /// The failure for a fault of the store before the node is ready.

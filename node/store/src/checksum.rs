@@ -13,15 +13,15 @@ pub(super) struct Content {
 }
 
 impl Content {
-    pub(super) fn add(&mut self, key: &[u8], stored: &[u8]) {
+    pub(super) fn add(&mut self, key: &[u8], value: &[u8]) {
         self.rows = self.rows.wrapping_add(1);
-        self.sum = self.sum.wrapping_add(digest(key, stored));
+        self.sum = self.sum.wrapping_add(digest(key, value));
     }
 
     /// Removes a row. If that row was never added, the next full scan fails.
-    pub(super) fn take(&mut self, key: &[u8], stored: &[u8]) {
+    pub(super) fn take(&mut self, key: &[u8], value: &[u8]) {
         self.rows = self.rows.wrapping_sub(1);
-        self.sum = self.sum.wrapping_sub(digest(key, stored));
+        self.sum = self.sum.wrapping_sub(digest(key, value));
     }
 
     pub(super) fn to_bytes(self) -> [u8; 24] {
@@ -43,14 +43,14 @@ impl Content {
     }
 }
 
-fn digest(key: &[u8], stored: &[u8]) -> u128 {
+fn digest(key: &[u8], value: &[u8]) -> u128 {
     let length = u32::try_from(key.len())
         .expect("a key is short")
         .to_be_bytes();
     let digest = Sha256::new()
         .chain_update(length)
         .chain_update(key)
-        .chain_update(stored)
+        .chain_update(value)
         .finalize();
     u128::from_be_bytes(*digest.first_chunk().expect("a digest has 32 bytes"))
 }

@@ -31,10 +31,10 @@ impl CommitCount {
     /// Opens or creates the count in `dir`. The caller syncs the directory.
     pub(super) fn open(dir: &Path) -> io::Result<Self> {
         let path = dir.join(FILE);
-        let stored = stored(dir)?;
-        let at_least = highest(&stored);
+        let content = stored(dir)?;
+        let at_least = highest(&content);
         let file = file::private().open(&path)?;
-        if stored.len() != 2 * SLOT_BYTES {
+        if content.len() != 2 * SLOT_BYTES {
             // The space is allocated now, since the disk may be full later.
             file.set_len(0)?;
             file.write_all_at(&[slot(at_least), slot(at_least)].concat(), 0)?;
@@ -69,8 +69,8 @@ pub(super) fn at_least(dir: &Path) -> io::Result<u64> {
     Ok(highest(&stored(dir)?))
 }
 
-fn highest(stored: &[u8]) -> u64 {
-    stored
+fn highest(content: &[u8]) -> u64 {
+    content
         .chunks(SLOT_BYTES)
         .take(2)
         .filter_map(read_slot)
@@ -90,9 +90,14 @@ fn slot(commits: u64) -> [u8; SLOT_BYTES] {
 }
 
 fn read_slot(slot: &[u8]) -> Option<u64> {
-    let (count, turned) = slot.split_at_checked(8)?;
+    let (count, complement) = slot.split_at_checked(8)?;
     let count = u64::from_be_bytes(count.try_into().ok()?);
-    (u64::from_be_bytes(turned.try_into().ok()?) == !count).then_some(count)
+    let complement = u64::from_be_bytes(complement.try_into().ok()?);
+    if complement == !count {
+        Some(count)
+    } else {
+        None
+    }
 }
 
 #[cfg(test)]

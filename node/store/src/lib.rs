@@ -12,10 +12,10 @@
 //!
 //! ```
 //! use allod_protocol::step::store::Batch;
-//! use allod_store::{EngineName, open};
+//! use allod_store::{EngineName, IfMissing, open};
 //!
 //! let dir = tempfile::tempdir().unwrap();
-//! let mut store = open(EngineName::Sled, dir.path(), false).unwrap();
+//! let mut store = open(EngineName::Sled, dir.path(), IfMissing::Create).unwrap();
 //!
 //! let mut batch = Batch::new();
 //! batch.put(b"city".to_vec(), b"Lyon".to_vec());
@@ -42,6 +42,19 @@ use serde::{Deserialize, Serialize};
 
 pub use allod_core::memory_store::MemoryStore;
 use allod_core::memory_store::{refuse_reserved, scan_start};
+
+/// How often, and how far apart, opening a locked file is retried. That is a second in all.
+const LOCK_RETRIES: usize = 40;
+const LOCK_RETRY_DELAY: Duration = Duration::from_millis(25);
+
+/// What [`open()`] does if there is no store.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum IfMissing {
+    /// Create an empty one.
+    Create,
+    /// Report damage, since the store is known to have existed.
+    Fail,
+}
 
 /// The database that holds the store, as `store.engine` in the settings names it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -87,25 +100,29 @@ impl fmt::Display for EngineName {
     }
 }
 
-/// Opens the store in `dir`. A missing store is created, or reported as damaged if it `must_exist`.
+/// Opens the store in `dir`.
+///
+/// # Errors
+/// If its files cannot be read or are damaged, or if it is missing and may not be created.
 pub fn open(
     engine: EngineName,
     dir: &Path,
-    must_exist: bool,
+    if_missing: IfMissing,
 ) -> Result<Box<dyn Store>, StoreFault> {
-    if must_exist {
+    if if_missing == IfMissing::Fail {
         confirm_exists(engine, dir)?;
-        return open_engine(engine, dir, must_exist);
+        return open_engine(engine, dir, if_missing);
     }
 
-    let io = |error: io::Error| fault_of(&error);
-    allod_platform::home::create_directory(dir).map_err(io)?;
-    let held_nothing = commit_count::counts_nothing(dir).map_err(io)? && !ended_cleanly(dir);
-    match open_engine(engine, dir, must_exist) {
+    let to_fault = |error: io::Error| fault_of(&error);
+    allod_platform::home::create_directory(dir).map_err(to_fault)?;
+    let was_never_used =
+        commit_count::counts_nothing(dir).map_err(to_fault)? && !ended_cleanly(dir);
+    match open_engine(engine, dir, if_missing) {
         // An interrupted first start leaves files that the engine cannot open.
-        Err(StoreFault::Damaged { .. }) if held_nothing => {
-            clear(dir).map_err(io)?;
-            open_engine(engine, dir, must_exist)
+        Err(StoreFault::Damaged { .. }) if was_never_used => {
+            clear(dir).map_err(to_fault)?;
+            open_engine(engine, dir, if_missing)
         }
         opened => opened,
     }
@@ -114,11 +131,11 @@ pub fn open(
 fn open_engine(
     engine: EngineName,
     dir: &Path,
-    must_exist: bool,
+    if_missing: IfMissing,
 ) -> Result<Box<dyn Store>, StoreFault> {
     Ok(match engine {
-        EngineName::Sled => Box::new(sled::SledStore::open(dir, must_exist)?),
-        EngineName::Redb => Box::new(redb::RedbStore::open(dir, must_exist)?),
+        EngineName::Sled => Box::new(sled::SledStore::open(dir, if_missing)?),
+        EngineName::Redb => Box::new(redb::RedbStore::open(dir, if_missing)?),
     })
 }
 
@@ -131,7 +148,12 @@ pub fn is_absent(engine: EngineName, dir: &Path) -> bool {
 /// Returns the other engine if the store in `dir` belongs to that one.
 #[must_use]
 pub fn kept_by_other(engine: EngineName, dir: &Path) -> Option<EngineName> {
-    (is_absent(engine, dir) && !is_absent(engine.other(), dir)).then(|| engine.other())
+    let other = engine.other();
+    if is_absent(engine, dir) && !is_absent(other, dir) {
+        Some(other)
+    } else {
+        None
+    }
 }
 
 /// Opens the store's data file, so that the caller can notice if it is moved.
@@ -152,9 +174,9 @@ fn past_the_lock<T, E>(
     mut open: impl FnMut() -> Result<T, E>,
     is_locked: impl Fn(&E) -> bool,
 ) -> Result<T, E> {
-    for _ in 0..40 {
+    for _ in 0..LOCK_RETRIES {
         match open() {
-            Err(error) if is_locked(&error) => thread::sleep(Duration::from_millis(25)),
+            Err(error) if is_locked(&error) => thread::sleep(LOCK_RETRY_DELAY),
             other => return other,
         }
     }
@@ -171,9 +193,9 @@ pub fn ended_cleanly(dir: &Path) -> bool {
 /// Fails if the data file is missing or empty. The engines would take it for a new store and
 /// silently lose everything.
 fn confirm_exists(engine: EngineName, dir: &Path) -> Result<(), StoreFault> {
-    match allod_platform::home::if_found(fs::metadata(dir.join(engine.data_file())))
-        .map_err(|error| fault_of(&error))?
-    {
+    let metadata = allod_platform::home::if_found(fs::metadata(dir.join(engine.data_file())))
+        .map_err(|error| fault_of(&error))?;
+    match metadata {
         Some(file) if file.len() == 0 => {
             Err(damaged(&format!("the file of the {engine} store is empty")))
         }
@@ -223,8 +245,8 @@ fn beginning_with<R>(
     rows: impl Iterator<Item = Result<R, StoreFault>>,
     key: impl Fn(&R) -> &[u8],
 ) -> impl Iterator<Item = Result<R, StoreFault>> {
-    rows.take_while(move |row| {
-        row.as_ref()
-            .map_or(true, |row| key(row).starts_with(prefix))
+    rows.take_while(move |row| match row {
+        Ok(row) => key(row).starts_with(prefix),
+        Err(_) => true,
     })
 }

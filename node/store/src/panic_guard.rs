@@ -15,8 +15,10 @@ use std::{
 use allod_protocol::step::store::StoreFault;
 
 thread_local! {
-    static INSIDE: Cell<bool> = const { Cell::new(false) };
-    static PLACE: RefCell<Option<String>> = const { RefCell::new(None) };
+    /// Whether this thread is in a call to an engine.
+    static IS_IN_ENGINE: Cell<bool> = const { Cell::new(false) };
+    /// The file and line of the engine's last panic on this thread.
+    static PANIC_LOCATION: RefCell<Option<String>> = const { RefCell::new(None) };
 }
 
 /// The prefix of sled's thread names.
@@ -50,16 +52,17 @@ impl Health {
 /// Runs `call`, and reports a panic as damage without printing it.
 pub(super) fn caught<T>(call: impl FnOnce() -> Result<T, StoreFault>) -> Result<T, StoreFault> {
     silence_engines();
-    let outside = INSIDE.replace(true);
-    PLACE.take();
+    let was_in_engine = IS_IN_ENGINE.replace(true);
+    PANIC_LOCATION.take();
     let result = panic::catch_unwind(AssertUnwindSafe(call));
-    INSIDE.set(outside);
+    IS_IN_ENGINE.set(was_in_engine);
+
     result.unwrap_or_else(|_| {
-        let place = PLACE
+        let location = PANIC_LOCATION
             .take()
             .unwrap_or_else(|| "an unknown place".to_owned());
         Err(StoreFault::Damaged {
-            detail: format!("the engine gave up at {place}"),
+            detail: format!("the engine gave up at {location}"),
         })
     })
 }
@@ -68,17 +71,22 @@ pub(super) fn caught<T>(call: impl FnOnce() -> Result<T, StoreFault>) -> Result<
 fn silence_engines() {
     static INSTALLED: Once = Once::new();
     INSTALLED.call_once(|| {
-        let others = panic::take_hook();
+        let previous_hook = panic::take_hook();
         panic::set_hook(Box::new(move |info| {
-            let engines_thread = thread::current()
+            let is_engine_thread = thread::current()
                 .name()
                 .is_some_and(|name| name.starts_with(SLED_THREADS));
-            if !engines_thread && !INSIDE.get() {
-                return others(info);
+            if !is_engine_thread && !IS_IN_ENGINE.get() {
+                return previous_hook(info);
             }
-            PLACE.replace(info.location().map(|place| {
-                let file = place.file().rsplit(['/', '\\']).next().unwrap_or_default();
-                format!("{file}:{}", place.line())
+
+            PANIC_LOCATION.replace(info.location().map(|location| {
+                let file = location
+                    .file()
+                    .rsplit(['/', '\\'])
+                    .next()
+                    .unwrap_or_default();
+                format!("{file}:{}", location.line())
             }));
         }));
     });

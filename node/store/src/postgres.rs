@@ -17,9 +17,11 @@
 mod cache;
 mod connection;
 mod database;
+mod dual_instant;
 mod failure;
 mod fault;
 mod fetched;
+mod key_range;
 mod lease;
 mod marks;
 mod rows;

@@ -18,6 +18,7 @@ use allod_platform::home::Pinned;
 use allod_protocol::step::store::{Batch, Row, Store, StoreFault, View};
 
 use crate::{
+    IfMissing,
     commit_count::CommitCount,
     fault_of,
     panic_guard::{Health, caught},
@@ -35,12 +36,14 @@ const ROWS: TableDefinition<'_, &[u8], &[u8]> = TableDefinition::new("allod stor
 /// A table whose only row is the number of commits.
 const COMMITS: TableDefinition<'_, (), u64> = TableDefinition::new("allod commits");
 
+type RowTable = ReadOnlyTable<&'static [u8], &'static [u8]>;
+
 pub(super) struct RedbStore {
     /// Only `drop` takes it. It is in a cell because the integrity check needs exclusive access.
     db: RefCell<Option<Database>>,
     /// The cached read transaction of the last commit. Opening one for each read costs more than
     /// the read.
-    rows: RefCell<Option<ReadOnlyTable<&'static [u8], &'static [u8]>>>,
+    rows: RefCell<Option<RowTable>>,
     path: PathBuf,
     place: Pinned,
     commits: u64,
@@ -49,54 +52,13 @@ pub(super) struct RedbStore {
 }
 
 impl RedbStore {
-    /// Opens the store in `dir`. A missing one is created unless it `must_exist`.
-    pub(super) fn open(dir: &Path, must_exist: bool) -> Result<Self, StoreFault> {
-        let path = dir.join(DATA_FILE);
+    /// Opens the store in `dir`.
+    pub(super) fn open(dir: &Path, if_missing: IfMissing) -> Result<Self, StoreFault> {
         let place = Pinned::of(dir).map_err(|error| fault_of(&error))?;
         let commit_count = CommitCount::open(dir).map_err(|error| fault_of(&error))?;
+
         let (db, commits) = caught(|| {
-            let length_bytes = match fs::metadata(&path) {
-                Ok(metadata) => metadata.len(),
-                Err(error) if error.kind() == io::ErrorKind::NotFound && !must_exist => 0,
-                Err(error) => return Err(fault_of(&error)),
-            };
-            let mut builder = Database::builder();
-            builder.set_cache_size(CACHE_BYTES);
-            if shutdown_mark::read(dir)
-                .map_err(|error| fault_of(&error))?
-                .is_some_and(|noted| noted != length_bytes)
-            {
-                return Err(StoreFault::Damaged {
-                    detail: "the store has another length than at its end".to_owned(),
-                });
-            }
-
-            builder.set_check_integrity_on_open(
-                length_bytes > 0 && length_bytes <= CHECKED_AT_OPEN_MAX_BYTES,
-            );
-            let open = || {
-                if must_exist {
-                    builder.open(&path)
-                } else {
-                    builder.create(&path)
-                }
-            };
-            let db = past_the_lock(open, |error| {
-                matches!(error, DatabaseError::DatabaseAlreadyOpen)
-            })
-            .map_err(fault_in)?;
-
-            if must_exist {
-                db.begin_read()
-                    .map_err(fault_in)?
-                    .open_table(ROWS)
-                    .map_err(fault_in)?;
-            } else {
-                let transaction = db.begin_write().map_err(fault_in)?;
-                transaction.open_table(ROWS).map_err(fault_in)?;
-                transaction.commit().map_err(fault_in)?;
-            }
-
+            let db = open_database(dir, if_missing)?;
             let commits = commits_in(&db)?;
             if commits < commit_count.at_least() {
                 return Err(StoreFault::Damaged {
@@ -111,7 +73,7 @@ impl RedbStore {
         Ok(Self {
             db: RefCell::new(Some(db)),
             rows: RefCell::new(None),
-            path,
+            path: dir.join(DATA_FILE),
             place,
             commits,
             commit_count,
@@ -119,36 +81,30 @@ impl RedbStore {
         })
     }
 
+    /// Calls into the engine, unless it has failed before.
     fn call<T>(
         &self,
         call: impl FnOnce(&mut Database) -> Result<T, StoreFault>,
     ) -> Result<T, StoreFault> {
         self.health.run(|| {
+            let mut db = self.db.borrow_mut();
             call(
-                self.db
-                    .borrow_mut()
-                    .as_mut()
+                db.as_mut()
                     .expect("the engine leaves only when the store is dropped"),
             )
         })
     }
 
+    /// Reads the rows of the last commit.
     fn read<T>(
         &self,
-        read: impl FnOnce(&ReadOnlyTable<&'static [u8], &'static [u8]>) -> Result<T, StoreFault>,
+        read: impl FnOnce(&RowTable) -> Result<T, StoreFault>,
     ) -> Result<T, StoreFault> {
         self.call(|db| {
             let mut rows = self.rows.borrow_mut();
             match &*rows {
                 Some(rows) => read(rows),
-                None => read(
-                    rows.insert(
-                        db.begin_read()
-                            .map_err(fault_in)?
-                            .open_table(ROWS)
-                            .map_err(fault_in)?,
-                    ),
-                ),
+                None => read(rows.insert(open_rows(db)?)),
             }
         })
     }
@@ -192,24 +148,8 @@ impl Store for RedbStore {
         let commits = self.commits + 1;
         // An open read transaction would keep redb from reusing pages.
         self.rows.take();
-        self.call(|db| {
-            let transaction = db.begin_write().map_err(fault_in)?;
-            transaction
-                .open_table(COMMITS)
-                .map_err(fault_in)?
-                .insert((), commits)
-                .map_err(fault_in)?;
-            {
-                let mut rows = transaction.open_table(ROWS).map_err(fault_in)?;
-                for (key, value) in batch.writes() {
-                    match value {
-                        Some(value) => rows.insert(key, value).map_err(fault_in)?,
-                        None => rows.remove(key).map_err(fault_in)?,
-                    };
-                }
-            }
-            transaction.commit().map_err(fault_in)
-        })?;
+        self.call(|db| write_batch(db, batch, commits))?;
+
         self.commits = commits;
         self.health.run(|| {
             self.commit_count
@@ -220,11 +160,14 @@ impl Store for RedbStore {
 
     fn check(&self) -> Result<(), StoreFault> {
         self.rows.take();
-        self.call(|db| match db.check_integrity().map_err(fault_in)? {
-            true => Ok(()),
-            false => Err(StoreFault::Damaged {
-                detail: "redb has had to repair the store".to_owned(),
-            }),
+        self.call(|db| {
+            let was_intact = db.check_integrity().map_err(fault_in)?;
+            if !was_intact {
+                return Err(StoreFault::Damaged {
+                    detail: "redb has had to repair the store".to_owned(),
+                });
+            }
+            Ok(())
         })
     }
 
@@ -253,6 +196,76 @@ impl Drop for RedbStore {
             });
         }
     }
+}
+
+/// Opens or creates the file, after comparing its length with the shutdown mark.
+fn open_database(dir: &Path, if_missing: IfMissing) -> Result<Database, StoreFault> {
+    let path = dir.join(DATA_FILE);
+    let may_create = if_missing == IfMissing::Create;
+    let length_bytes = match fs::metadata(&path) {
+        Ok(metadata) => metadata.len(),
+        Err(error) if error.kind() == io::ErrorKind::NotFound && may_create => 0,
+        Err(error) => return Err(fault_of(&error)),
+    };
+
+    let length_at_shutdown = shutdown_mark::read(dir).map_err(|error| fault_of(&error))?;
+    if length_at_shutdown.is_some_and(|length| length != length_bytes) {
+        return Err(StoreFault::Damaged {
+            detail: "the store has another length than at its end".to_owned(),
+        });
+    }
+
+    let mut builder = Database::builder();
+    builder.set_cache_size(CACHE_BYTES);
+    builder
+        .set_check_integrity_on_open(length_bytes > 0 && length_bytes <= CHECKED_AT_OPEN_MAX_BYTES);
+    let open = || {
+        if may_create {
+            builder.create(&path)
+        } else {
+            builder.open(&path)
+        }
+    };
+    let is_locked = |error: &DatabaseError| matches!(error, DatabaseError::DatabaseAlreadyOpen);
+    let db = past_the_lock(open, is_locked).map_err(fault_in)?;
+
+    // Opening the table for writing creates it.
+    if may_create {
+        let transaction = db.begin_write().map_err(fault_in)?;
+        transaction.open_table(ROWS).map_err(fault_in)?;
+        transaction.commit().map_err(fault_in)?;
+    } else {
+        open_rows(&db)?;
+    }
+    Ok(db)
+}
+
+fn open_rows(db: &Database) -> Result<RowTable, StoreFault> {
+    db.begin_read()
+        .map_err(fault_in)?
+        .open_table(ROWS)
+        .map_err(fault_in)
+}
+
+/// Applies a batch and the new commit count in one durable transaction.
+fn write_batch(db: &Database, batch: &Batch, commits: u64) -> Result<(), StoreFault> {
+    let transaction = db.begin_write().map_err(fault_in)?;
+    transaction
+        .open_table(COMMITS)
+        .map_err(fault_in)?
+        .insert((), commits)
+        .map_err(fault_in)?;
+
+    let mut rows = transaction.open_table(ROWS).map_err(fault_in)?;
+    for (key, value) in batch.writes() {
+        match value {
+            Some(value) => rows.insert(key, value).map_err(fault_in)?,
+            None => rows.remove(key).map_err(fault_in)?,
+        };
+    }
+    drop(rows);
+
+    transaction.commit().map_err(fault_in)
 }
 
 /// The commit count in the file, or 0 if it has none yet.

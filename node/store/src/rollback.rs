@@ -20,7 +20,7 @@ pub(super) const KEPT_MAX_BYTES: u64 = 64 * 1024 * 1024;
 /// The size of the chunks in which files are read, compared and written.
 const PIECE_BYTES: usize = 1024 * 1024;
 
-/// Files and their content, unless they were too large to be kept.
+/// A directory's files with their content, unless they were too large to be copied.
 pub(super) struct Former {
     dir: PathBuf,
     files: Option<Vec<(PathBuf, Vec<u8>)>>,
@@ -37,13 +37,13 @@ impl Former {
             }
         }
 
-        let keep = paths.iter().map(|(_, length)| length).sum::<u64>() <= KEPT_MAX_BYTES;
+        let fits_in_memory = paths.iter().map(|(_, length)| length).sum::<u64>() <= KEPT_MAX_BYTES;
         let mut files = Vec::new();
         for (path, _) in paths {
             let mut content = Vec::new();
-            pieces(&File::open(&path)?, |piece, _| {
-                if keep {
-                    content.extend_from_slice(piece);
+            pieces(&File::open(&path)?, |chunk, _| {
+                if fits_in_memory {
+                    content.extend_from_slice(chunk);
                 }
                 Ok(())
             })?;
@@ -52,10 +52,11 @@ impl Former {
 
         Ok(Self {
             dir: dir.to_owned(),
-            files: keep.then_some(files),
+            files: fits_in_memory.then_some(files),
         })
     }
 
+    /// Whether the files were small enough to be copied.
     pub(super) fn holds_files(&self) -> bool {
         self.files.is_some()
     }
@@ -83,31 +84,29 @@ fn write_back(path: &Path, content: &[u8]) -> io::Result<()> {
     let file = file::private().read(true).open(path)?;
     file.set_len(content.len() as u64)?;
     let mut differing = Vec::new();
-    pieces(&file, |piece, at| {
-        let from = usize::try_from(at).map_err(io::Error::other)?;
-        if content.get(from..from + piece.len()) != Some(piece) {
-            differing.push(from);
+    pieces(&file, |chunk, offset| {
+        let start = usize::try_from(offset).map_err(io::Error::other)?;
+        if content.get(start..start + chunk.len()) != Some(chunk) {
+            differing.push(start);
         }
         Ok(())
     })?;
 
-    for from in differing {
-        file.write_all_at(
-            &content[from..(from + PIECE_BYTES).min(content.len())],
-            from as u64,
-        )?;
+    for start in differing {
+        let end = (start + PIECE_BYTES).min(content.len());
+        file.write_all_at(&content[start..end], start as u64)?;
     }
     file.sync_all()
 }
 
-/// Passes each chunk of a file, with its offset, to `take`.
-fn pieces(file: &File, mut take: impl FnMut(&[u8], u64) -> io::Result<()>) -> io::Result<()> {
-    let mut piece = vec![0; PIECE_BYTES];
-    let mut at = 0;
+/// Passes each chunk of a file, with its offset, to `visit`.
+fn pieces(file: &File, mut visit: impl FnMut(&[u8], u64) -> io::Result<()>) -> io::Result<()> {
+    let mut chunk = vec![0; PIECE_BYTES];
+    let mut offset = 0;
     loop {
         let mut filled = 0;
-        while filled < piece.len() {
-            match file.read_at(&mut piece[filled..], at + filled as u64) {
+        while filled < chunk.len() {
+            match file.read_at(&mut chunk[filled..], offset + filled as u64) {
                 Ok(0) => break,
                 Ok(count) => filled += count,
                 Err(error) if error.kind() == io::ErrorKind::Interrupted => {}
@@ -119,8 +118,8 @@ fn pieces(file: &File, mut take: impl FnMut(&[u8], u64) -> io::Result<()>) -> io
             return Ok(());
         }
 
-        take(&piece[..filled], at)?;
-        at += filled as u64;
+        visit(&chunk[..filled], offset)?;
+        offset += filled as u64;
     }
 }
 

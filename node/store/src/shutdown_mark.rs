@@ -11,23 +11,27 @@ use allod_platform::home::{self, Pinned};
 const FILE: &str = "ended";
 
 /// Writes the mark, unless the directory has been replaced by another, for which it would be wrong.
-pub(super) fn leave(place: &Pinned, number: u64) -> io::Result<()> {
-    if !place.is_kept() {
+pub(super) fn leave(directory: &Pinned, number: u64) -> io::Result<()> {
+    if !directory.is_kept() {
         return Ok(());
     }
     home::replace_file(
-        &place.path().join(FILE),
+        &directory.path().join(FILE),
         format!("{number} {number}\n").as_bytes(),
     )
 }
 
 /// Returns the mark's number, if the last shutdown was clean.
 pub(super) fn read(dir: &Path) -> io::Result<Option<u64>> {
-    let text = String::from_utf8(home::if_found(fs::read(dir.join(FILE)))?.unwrap_or_default())
-        .unwrap_or_default();
-    let mut numbers = text.split_whitespace().map(|word| word.parse().ok());
-    match (numbers.next(), numbers.next(), numbers.next()) {
-        (Some(Some(first)), Some(Some(second)), None) if first == second => Ok(Some(first)),
+    let bytes = home::if_found(fs::read(dir.join(FILE)))?.unwrap_or_default();
+    let text = String::from_utf8(bytes).unwrap_or_default();
+
+    let numbers: Vec<Option<u64>> = text
+        .split_whitespace()
+        .map(|word| word.parse().ok())
+        .collect();
+    match numbers[..] {
+        [Some(first), Some(second)] if first == second => Ok(Some(first)),
         _ => Ok(None),
     }
 }

@@ -32,15 +32,15 @@ use allod_platform::{
 use allod_protocol::step::store::{Batch, Counted, Row, Store, StoreFault, View};
 
 use crate::{
+    IfMissing,
     checksum::Content,
-    commit_count,
-    commit_count::CommitCount,
+    commit_count::{self, CommitCount},
     damaged, fault_of,
     panic_guard::{Health, caught},
     past_the_lock,
     rollback::Former,
-    shutdown_mark, slices,
-    slices::Head,
+    shutdown_mark,
+    slices::{self, Head},
 };
 
 pub(super) const DATA_FILE: &str = "db";
@@ -84,7 +84,7 @@ struct Mark {
     content: Content,
 }
 
-/// The checksum of the rows up to a key.
+/// A verification that is under way, with the checksum of the rows up to a key.
 #[derive(Debug, Default)]
 struct Count {
     last: Option<Vec<u8>>,
@@ -99,10 +99,10 @@ enum Verified {
 }
 
 impl SledStore {
-    /// Opens the store in `dir`. A missing one is created unless it `must_exist`.
-    pub(super) fn open(dir: &Path, must_exist: bool) -> Result<Self, StoreFault> {
+    /// Opens the store in `dir`.
+    pub(super) fn open(dir: &Path, if_missing: IfMissing) -> Result<Self, StoreFault> {
         let former = Former::read(dir).map_err(|error| fault_of(&error))?;
-        match Self::open_or_restore(dir, must_exist, Verified::Later, &former) {
+        match Self::open_or_restore(dir, if_missing, Verified::Later, &former) {
             Err(damage @ StoreFault::Damaged { .. }) => match Self::recover(dir, &former) {
                 Ok(Some(store)) => Ok(store),
                 Ok(None) | Err(StoreFault::Damaged { .. }) => Err(damage),
@@ -117,93 +117,79 @@ impl SledStore {
     /// Opens the store without its unreadable snapshots, if it has any, and if a count of commits
     /// can prove that nothing is lost. After a failure the files are as they were.
     fn recover(dir: &Path, former: &Former) -> Result<Option<Self>, StoreFault> {
-        let io = |error: io::Error| fault_of(&error);
-        let unreadable = unreadable_snapshots(dir).map_err(io)?;
-        let is_counted = shutdown_mark::read(dir).map_err(io)?.is_some()
-            || commit_count::at_least(dir).map_err(io)? > 0;
-        if unreadable.is_empty() || !is_counted {
+        let to_fault = |error: io::Error| fault_of(&error);
+        let unreadable = unreadable_snapshots(dir).map_err(to_fault)?;
+        let has_commit_count = shutdown_mark::read(dir).map_err(to_fault)?.is_some()
+            || commit_count::at_least(dir).map_err(to_fault)? > 0;
+        if unreadable.is_empty() || !has_commit_count {
             return Ok(None);
         }
 
+        // Without a copy in memory a failure could not be rolled back.
         if !former.holds_files() {
-            let trial = dir.join(TRIAL);
-            let tried = copy_without(dir, &unreadable, &trial)
-                .map_err(io)
-                .and_then(|()| {
-                    Self::try_open(&trial, true, Verified::AtOnce, &Cell::default()).map(drop)
-                });
-            let removed = home::remove(&trial).map_err(io);
-            tried.and(removed)?;
+            Self::try_on_copy(dir, &unreadable)?;
         }
 
-        unreadable
-            .iter()
-            .try_for_each(fs::remove_file)
-            .map_err(io)
-            .inspect_err(|_| former.restore())?;
-        let store = Self::open_or_restore(dir, true, Verified::AtOnce, former)?;
+        if let Err(error) = unreadable.iter().try_for_each(fs::remove_file) {
+            former.restore();
+            return Err(to_fault(error));
+        }
+        let store = Self::open_or_restore(dir, IfMissing::Fail, Verified::AtOnce, former)?;
+
         tracing::warn!(
             files = unreadable.len(),
-            "an unreadable snapshot of the database was removed: all data was read from its log and checked, and \
-             nothing is lost"
+            "an unreadable snapshot of the database was removed: all data was read from its log \
+             and checked, and nothing is lost"
         );
         Ok(Some(store))
     }
 
+    /// Checks on a copy of the store that it opens and verifies without these snapshots.
+    fn try_on_copy(dir: &Path, snapshots: &[PathBuf]) -> Result<(), StoreFault> {
+        let trial = dir.join(TRIAL);
+        let tried = match copy_without(dir, snapshots, &trial) {
+            Ok(()) => Self::try_open(&trial, IfMissing::Fail, Verified::AtOnce, &Cell::default())
+                .map(drop),
+            Err(error) => Err(fault_of(&error)),
+        };
+        let removed = home::remove(&trial).map_err(|error| fault_of(&error));
+        tried.and(removed)
+    }
+
+    /// Opens the store, and restores its files from `former` if that fails.
     fn open_or_restore(
         dir: &Path,
-        must_exist: bool,
+        if_missing: IfMissing,
         verified: Verified,
         former: &Former,
     ) -> Result<Self, StoreFault> {
-        let elsewhere = Cell::new(false);
-        Self::try_open(dir, must_exist, verified, &elsewhere).inspect_err(|_| {
+        let is_open_elsewhere = Cell::new(false);
+        Self::try_open(dir, if_missing, verified, &is_open_elsewhere).inspect_err(|_| {
             // If another process has the store open, we changed nothing, and our copy may be stale.
-            // Nor is half of it put back while a lock keeps us from the data file.
-            if !elsewhere.get() && (!LOCKS_ARE_MANDATORY || becomes_free(dir)) {
+            // And while a lock keeps us from the data file, only half of the copy could be
+            // restored.
+            if !is_open_elsewhere.get() && (!LOCKS_ARE_MANDATORY || becomes_free(dir)) {
                 former.restore();
             }
         })
     }
 
-    /// `elsewhere` is set if another process has the store open.
+    /// Opens and checks the store. `is_open_elsewhere` is set if another process has it open.
     fn try_open(
         dir: &Path,
-        must_exist: bool,
+        if_missing: IfMissing,
         verified: Verified,
-        elsewhere: &Cell<bool>,
+        is_open_elsewhere: &Cell<bool>,
     ) -> Result<Self, StoreFault> {
         let place = Pinned::of(dir).map_err(|error| fault_of(&error))?;
-        let ended = shutdown_mark::read(dir).map_err(|error| fault_of(&error))?;
+        let commits_at_shutdown = shutdown_mark::read(dir).map_err(|error| fault_of(&error))?;
         let commit_count = CommitCount::open(dir).map_err(|error| fault_of(&error))?;
-        let config = ::sled::Config::new()
-            .path(dir)
-            .cache_capacity(CACHE_BYTES)
-            .flush_every_ms(None)
-            .mode(::sled::Mode::LowSpace);
-        let (db, data, mark) = caught(|| {
-            let open = || {
-                remove_unfinished_snapshots(dir)?;
-                config.open()
-            };
-            let db = past_the_lock(open, is_locked)
-                .inspect_err(|error| elsewhere.set(is_locked(error)))
-                .map_err(|error| fault_in(&error))?;
-            let data = open_to_sync(&dir.join(DATA_FILE)).map_err(|error| fault_of(&error))?;
-            let mark = match read(&db, MARK_KEY)? {
-                Some(mark) => Mark::from_bytes(&mark)?,
-                // sled treats a completely unreadable log as a new store.
-                None if must_exist || !db.is_empty() => {
-                    return Err(damaged("the store's mark is gone"));
-                }
-                None => {
-                    db.insert(MARK_KEY, Mark::default().to_bytes())
-                        .map_err(|error| fault_in(&error))?;
-                    Mark::default()
-                }
-            };
 
-            if ended.is_some_and(|commits| commits != mark.commits)
+        let (db, data, mark) = caught(|| {
+            let db = open_database(dir, is_open_elsewhere)?;
+            let data = open_to_sync(&dir.join(DATA_FILE)).map_err(|error| fault_of(&error))?;
+            let mark = read_or_create_mark(&db, if_missing)?;
+            if commits_at_shutdown.is_some_and(|commits| commits != mark.commits)
                 || commit_count.at_least() > mark.commits
             {
                 return Err(damaged("the last commits are missing"));
@@ -212,7 +198,6 @@ impl SledStore {
             db.flush().map_err(|error| fault_in(&error))?;
             Ok((db, data, mark))
         })?;
-        let health = Health::default();
 
         let mut store = Self {
             db: Some(db),
@@ -221,9 +206,8 @@ impl SledStore {
             mark,
             commit_count,
             count: None,
-            health,
+            health: Health::default(),
         };
-
         store
             .health
             .run(|| store.data.sync_all().map_err(|error| fault_of(&error)))?;
@@ -232,7 +216,7 @@ impl SledStore {
         // its log.
         if verified == Verified::AtOnce || store.size_bytes() <= COUNTED_AT_OPEN_MAX_BYTES {
             store.check().inspect_err(|_| store.close_for_rollback())?;
-        } else if ended.is_none() {
+        } else if commits_at_shutdown.is_none() {
             store.count = Some(Count::default());
         }
 
@@ -245,14 +229,16 @@ impl SledStore {
     /// A store that has failed is never closed. But where its lock would keep the rollback from
     /// writing, that is tried, on a thread that may hang.
     fn close_for_rollback(&mut self) {
-        if let Some(db) = self.db.take_if(|_| LOCKS_ARE_MANDATORY) {
-            let _ = std::thread::Builder::new().spawn(move || {
-                caught(|| {
-                    drop(db);
-                    Ok(())
-                })
-            });
+        if !LOCKS_ARE_MANDATORY {
+            return;
         }
+        let Some(db) = self.db.take() else { return };
+
+        let close = move || {
+            drop(db);
+            Ok(())
+        };
+        let _ = std::thread::Builder::new().spawn(move || caught(close));
     }
 
     /// Syncs sled's other files and the directory, since an open may have created them or replaced
@@ -263,16 +249,14 @@ impl SledStore {
         shutdown_mark::remove(self.place.path())
     }
 
+    /// Calls into the engine, unless it has failed before.
     fn call<T>(
         &self,
         call: impl FnOnce(&::sled::Db) -> Result<T, StoreFault>,
     ) -> Result<T, StoreFault> {
         self.health.run(|| {
-            call(
-                self.db
-                    .as_ref()
-                    .expect("the engine leaves only when the store is dropped"),
-            )
+            let db = self.db.as_ref();
+            call(db.expect("the engine leaves only when the store is dropped"))
         })
     }
 }
@@ -288,16 +272,15 @@ impl Mark {
     }
 
     fn from_bytes(stored: &[u8]) -> Result<Self, StoreFault> {
-        let counts = stored
-            .strip_prefix(LAYOUT)
-            .and_then(<[u8]>::split_first_chunk::<8>);
-        counts
-            .and_then(|(commits, content)| Some((*commits, content.try_into().ok()?)))
-            .map(|(commits, content)| Self {
-                commits: u64::from_be_bytes(commits),
-                content: Content::from_bytes(content),
-            })
-            .ok_or_else(|| damaged("the store's mark is none of this version"))
+        Self::parse(stored).ok_or_else(|| damaged("the store's mark is none of this version"))
+    }
+
+    fn parse(stored: &[u8]) -> Option<Self> {
+        let (commits, checksum) = stored.strip_prefix(LAYOUT)?.split_first_chunk()?;
+        Some(Self {
+            commits: u64::from_be_bytes(*commits),
+            content: Content::from_bytes(checksum.try_into().ok()?),
+        })
     }
 }
 
@@ -315,19 +298,13 @@ impl Count {
             let (key, stored) = row.map_err(|error| fault_in(&error))?;
             bytes += key.len() + stored.len();
             if key.first() != Some(&RESERVED_TABLE) {
-                bytes += Head::read(&stored)?
-                    .value(&key, |slice| read(db, slice))?
-                    .len();
+                bytes += assemble_value(db, &key, &stored)?.len();
                 self.content.add(&key, &stored);
             } else if let Some((owner, number)) = slices::slice_of(&key) {
                 // sled evicts only after 16,384 reads, and a range reads each page once. This
                 // bounds what it holds.
                 read(db, &key)?;
-                let head =
-                    read(db, owner)?.ok_or_else(|| damaged("a slice belongs to no value"))?;
-                if number >= Head::read(&head)?.slices() {
-                    return Err(damaged("a slice lies beyond the end of its value"));
-                }
+                verify_slice_owner(db, owner, number)?;
             } else if Mark::from_bytes(&stored)? != mark {
                 return Err(damaged("the store's mark is an old one"));
             }
@@ -348,11 +325,9 @@ impl Count {
 
 impl View for SledStore {
     fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, StoreFault> {
-        self.call(|db| {
-            let stored = read(db, key)?;
-            stored
-                .map(|stored| Head::read(&stored)?.value(key, |slice| read(db, slice)))
-                .transpose()
+        self.call(|db| match read(db, key)? {
+            Some(head) => assemble_value(db, key, &head).map(Some),
+            None => Ok(None),
         })
     }
 
@@ -366,17 +341,21 @@ impl View for SledStore {
             // The slices are left out by their range. Passing over them would load all long values
             // into memory.
             let start = crate::scan_start(prefix, after);
-            let slices = vec![RESERVED_TABLE];
-            let behind = start.clone().max(vec![RESERVED_TABLE + 1]);
-            let before = (start < slices).then(|| db.range(start..slices));
-            let rows = before.into_iter().flatten().chain(db.range(behind..));
-            let rows = rows.map(|row| row.map_err(|error| fault_in(&error)));
+            let slices_start = vec![RESERVED_TABLE];
+            let resume = start.clone().max(vec![RESERVED_TABLE + 1]);
+            let before_slices = (start < slices_start).then(|| db.range(start..slices_start));
+            let after_slices = db.range(resume..);
+
+            let rows = before_slices
+                .into_iter()
+                .flatten()
+                .chain(after_slices)
+                .map(|row| row.map_err(|error| fault_in(&error)));
             crate::beginning_with(prefix, rows, |(key, _)| key.as_ref())
                 .take(limit)
                 .map(|row| {
-                    let (key, stored) = row?;
-                    let value = Head::read(&stored)?.value(&key, |slice| read(db, slice))?;
-                    Ok((key.to_vec(), value))
+                    let (key, head) = row?;
+                    Ok((key.to_vec(), assemble_value(db, &key, &head)?))
                 })
                 .collect()
         })
@@ -394,40 +373,25 @@ impl Store for SledStore {
             commits: self.mark.commits + 1,
             ..self.mark
         };
-        let mut count = self.count.take();
+        let mut verification = self.count.take();
         self.call(|db| {
             let mut writes = ::sled::Batch::default();
             for (key, value) in batch.writes() {
-                let new = value
+                let rows = value
                     .map(|value| slices::rows_of(key, value))
                     .unwrap_or_default();
-
+                let new_head = rows.first().map(|(_, head)| head.as_slice());
                 // This read also bounds memory: sled counts a page against its cache only when it
                 // is read. A million blind writes took 4 GB.
-                let old = read(db, key)?;
-                for content in [Some(&mut mark.content), passed(&mut count, key)]
-                    .into_iter()
-                    .flatten()
+                let old_head = read(db, key)?;
+
+                replace_in_checksum(&mut mark.content, key, old_head.as_deref(), new_head);
+                if let Some(running) = &mut verification
+                    && running.is_past(key)
                 {
-                    old.iter().for_each(|old| content.take(key, old));
-                    new.first()
-                        .iter()
-                        .for_each(|(key, head)| content.add(key, head));
+                    replace_in_checksum(&mut running.content, key, old_head.as_deref(), new_head);
                 }
-
-                if let Some(old) = old {
-                    // Remove the slices beyond the new ones, and the head if the row is deleted.
-                    for number in new.len().saturating_sub(1)..Head::read(&old)?.slices() {
-                        writes.remove(slices::slice_key(key, number));
-                    }
-                    if new.is_empty() {
-                        writes.remove(key);
-                    }
-                }
-
-                for (key, stored) in new {
-                    writes.insert(key, stored);
-                }
+                replace_rows(&mut writes, key, old_head.as_deref(), rows)?;
             }
 
             writes.insert(MARK_KEY, mark.to_bytes());
@@ -436,8 +400,9 @@ impl Store for SledStore {
             // `flush` does not sync, and a commit must be durable before it is acknowledged.
             self.data.sync_all().map_err(|error| fault_of(&error))
         })?;
+
         self.mark = mark;
-        self.count = count;
+        self.count = verification;
         self.health.run(|| {
             self.commit_count
                 .count(mark.commits)
@@ -446,20 +411,20 @@ impl Store for SledStore {
     }
 
     fn check(&self) -> Result<(), StoreFault> {
-        let mut count = Count::default();
+        let mut verification = Count::default();
         self.call(|db| {
-            while count.advance(db, self.mark)? == Counted::SoFar {}
+            while verification.advance(db, self.mark)? == Counted::SoFar {}
             Ok(())
         })
     }
 
     fn count_on(&mut self) -> Result<Counted, StoreFault> {
-        let Some(mut count) = self.count.take() else {
+        let Some(mut verification) = self.count.take() else {
             return Ok(Counted::All);
         };
-        let counted = self.call(|db| count.advance(db, self.mark))?;
+        let counted = self.call(|db| verification.advance(db, self.mark))?;
         if counted == Counted::SoFar {
-            self.count = Some(count);
+            self.count = Some(verification);
         }
         Ok(counted)
     }
@@ -496,24 +461,102 @@ impl Drop for SledStore {
     }
 }
 
-/// Waits a moment until nobody has locked the data file.
+/// Starts sled. `is_open_elsewhere` is set if that fails because another process has its lock.
+fn open_database(dir: &Path, is_open_elsewhere: &Cell<bool>) -> Result<::sled::Db, StoreFault> {
+    let config = ::sled::Config::new()
+        .path(dir)
+        .cache_capacity(CACHE_BYTES)
+        .flush_every_ms(None)
+        .mode(::sled::Mode::LowSpace);
+    let open = || {
+        remove_unfinished_snapshots(dir)?;
+        config.open()
+    };
+
+    past_the_lock(open, is_locked)
+        .inspect_err(|error| is_open_elsewhere.set(is_locked(error)))
+        .map_err(|error| fault_in(&error))
+}
+
+fn read_or_create_mark(db: &::sled::Db, if_missing: IfMissing) -> Result<Mark, StoreFault> {
+    if let Some(stored) = read(db, MARK_KEY)? {
+        return Mark::from_bytes(&stored);
+    }
+
+    // sled treats a completely unreadable log as a new store.
+    if if_missing == IfMissing::Fail || !db.is_empty() {
+        return Err(damaged("the store's mark is gone"));
+    }
+
+    let mark = Mark::default();
+    db.insert(MARK_KEY, mark.to_bytes())
+        .map_err(|error| fault_in(&error))?;
+    Ok(mark)
+}
+
+/// The value that has this head, with its slices if it has any.
+fn assemble_value(db: &::sled::Db, key: &[u8], head: &[u8]) -> Result<Vec<u8>, StoreFault> {
+    Head::read(head)?.value(key, |slice| read(db, slice))
+}
+
+/// Checks that the value under the key `owner` has a slice with this number.
+fn verify_slice_owner(db: &::sled::Db, owner: &[u8], number: usize) -> Result<(), StoreFault> {
+    let head = read(db, owner)?.ok_or_else(|| damaged("a slice belongs to no value"))?;
+    if number >= Head::read(&head)?.slices() {
+        return Err(damaged("a slice lies beyond the end of its value"));
+    }
+    Ok(())
+}
+
+fn replace_in_checksum(
+    checksum: &mut Content,
+    key: &[u8],
+    old_head: Option<&[u8]>,
+    new_head: Option<&[u8]>,
+) {
+    if let Some(head) = old_head {
+        checksum.take(key, head);
+    }
+    if let Some(head) = new_head {
+        checksum.add(key, head);
+    }
+}
+
+/// Adds the writes that replace a value by `rows`, which are its new head and slices. Without rows
+/// the value is deleted.
+fn replace_rows(
+    writes: &mut ::sled::Batch,
+    key: &[u8],
+    old_head: Option<&[u8]>,
+    rows: Vec<Row>,
+) -> Result<(), StoreFault> {
+    if let Some(old_head) = old_head {
+        let new_slice_count = rows.len().saturating_sub(1);
+        for number in new_slice_count..Head::read(old_head)?.slices() {
+            writes.remove(slices::slice_key(key, number));
+        }
+        if rows.is_empty() {
+            writes.remove(key);
+        }
+    }
+
+    for (key, stored) in rows {
+        writes.insert(key, stored);
+    }
+    Ok(())
+}
+
+/// Waits a moment until nobody has locked the data file, and returns whether that happened.
 fn becomes_free(dir: &Path) -> bool {
-    File::open(dir.join(DATA_FILE)).map_or(true, |data| {
-        past_the_lock(|| data.try_lock(), |_| true).is_ok()
-    })
+    match File::open(dir.join(DATA_FILE)) {
+        Ok(data) => past_the_lock(|| data.try_lock(), |_| true).is_ok(),
+        Err(_) => true,
+    }
 }
 
 /// Windows syncs only a file that is open for writing.
 fn open_to_sync(path: &Path) -> io::Result<File> {
     File::options().write(true).open(path)
-}
-
-/// The running verification's checksum, if the verification has passed this key.
-fn passed<'a>(count: &'a mut Option<Count>, key: &[u8]) -> Option<&'a mut Content> {
-    count
-        .as_mut()
-        .filter(|count| count.is_past(key))
-        .map(|count| &mut count.content)
 }
 
 fn read(db: &::sled::Db, key: &[u8]) -> Result<Option<::sled::IVec>, StoreFault> {
@@ -587,7 +630,10 @@ fn copy_without(dir: &Path, left_out: &[PathBuf], to: &Path) -> io::Result<()> {
 }
 
 fn is_locked(error: &::sled::Error) -> bool {
-    matches!(error, ::sled::Error::Io(error) if error.to_string().starts_with("could not acquire lock"))
+    match error {
+        ::sled::Error::Io(error) => error.to_string().starts_with("could not acquire lock"),
+        _ => false,
+    }
 }
 
 /// Classifies an error of sled. Its message is dropped, since it may quote rows.

@@ -35,19 +35,19 @@ impl<'a> Head<'a> {
     pub(super) fn read(stored: &'a [u8]) -> Result<Self, StoreFault> {
         match stored.split_first() {
             Some((&WHOLE, value)) => Ok(Self::Whole(value)),
-            Some((&SLICED, rest)) => rest
-                .split_first_chunk::<4>()
-                .and_then(|(length, digest)| {
-                    Some((u32::from_be_bytes(*length), digest.try_into().ok()?))
-                })
-                .map(|(length_bytes, digest)| Self::Sliced {
-                    length_bytes: length_bytes as usize,
-                    digest,
-                })
-                .filter(|head| (1..=SLICES_MAX).contains(&head.slices()))
+            Some((&SLICED, rest)) => Self::parse_sliced(rest)
                 .ok_or_else(|| damaged("the length of a long value is not one")),
             _ => Err(damaged("a row begins with neither of its marks")),
         }
+    }
+
+    fn parse_sliced(bytes: &[u8]) -> Option<Self> {
+        let (length, digest) = bytes.split_first_chunk()?;
+        let head = Self::Sliced {
+            length_bytes: u32::from_be_bytes(*length) as usize,
+            digest: digest.try_into().ok()?,
+        };
+        (1..=SLICES_MAX).contains(&head.slices()).then_some(head)
     }
 
     pub(super) fn slices(&self) -> usize {
@@ -70,12 +70,14 @@ impl<'a> Head<'a> {
                 digest,
             } => (*length_bytes, digest),
         };
+
         let mut value = Vec::new();
         for number in 0..self.slices() {
             let slice = read(&slice_key(key, number))?
                 .ok_or_else(|| damaged("a slice of a long value is missing"))?;
             value.extend_from_slice(slice.as_ref());
         }
+
         if value.len() != length_bytes {
             return Err(damaged("a long value has another length than it should"));
         }
@@ -105,14 +107,11 @@ pub(super) fn rows_of(key: &[u8], value: &[u8]) -> Vec<Row> {
         &digest_of(value),
     ]
     .concat();
-    let mut rows = vec![(key.to_vec(), head)];
 
-    rows.extend(
-        value
-            .chunks(STORED_MAX_BYTES)
-            .enumerate()
-            .map(|(number, slice)| (slice_key(key, number), slice.to_vec())),
-    );
+    let mut rows = vec![(key.to_vec(), head)];
+    for (number, slice) in value.chunks(STORED_MAX_BYTES).enumerate() {
+        rows.push((slice_key(key, number), slice.to_vec()));
+    }
     rows
 }
 

@@ -19,7 +19,8 @@ use allod_protocol::step::store::{Batch, Store, StoreFault};
 use tempfile::TempDir;
 
 use crate::{
-    EngineName, MemoryStore, beginning_with, ended_cleanly, open, postgres::PostgresStore,
+    EngineName, IfMissing, MemoryStore, beginning_with, ended_cleanly, open,
+    postgres::PostgresStore,
 };
 
 const ON_DISK: [EngineName; 2] = [EngineName::Sled, EngineName::Redb];
@@ -43,7 +44,7 @@ impl Subject {
     fn new(engine: Option<EngineName>) -> Self {
         let dir = tempfile::tempdir().unwrap();
         let store: Box<dyn Store> = match engine {
-            Some(engine) => open(engine, dir.path(), false).unwrap(),
+            Some(engine) => open(engine, dir.path(), IfMissing::Create).unwrap(),
             None => Box::new(MemoryStore::new()),
         };
         Self {
@@ -83,7 +84,7 @@ impl Subject {
             )));
         } else if let Some(engine) = self.engine {
             drop(self.store.take());
-            self.store = Some(open(engine, self.dir.path(), true).unwrap());
+            self.store = Some(open(engine, self.dir.path(), IfMissing::Fail).unwrap());
         }
     }
 }
@@ -203,7 +204,7 @@ fn where_a_store_must_be_none_is_made() {
     for engine in ON_DISK {
         let dir = tempfile::tempdir().unwrap();
         let gone = dir.path().join("store");
-        let fault = open(engine, &gone, true).err();
+        let fault = open(engine, &gone, IfMissing::Fail).err();
         assert_eq!(
             fault,
             Some(StoreFault::Damaged {
@@ -212,8 +213,8 @@ fn where_a_store_must_be_none_is_made() {
         );
         assert!(!gone.exists());
 
-        drop(open(engine, &gone, false).unwrap());
-        drop(open(engine, &gone, true).unwrap());
+        drop(open(engine, &gone, IfMissing::Create).unwrap());
+        drop(open(engine, &gone, IfMissing::Fail).unwrap());
         assert_eq!(
             [engine, engine.other()].map(|named| crate::kept_by_other(named, &gone)),
             [None, Some(engine)]
@@ -236,14 +237,14 @@ fn a_first_start_that_was_cut_off_is_begun_again_and_a_store_that_held_something
         let dir = outside.path().join("store");
         fs::create_dir(&dir).unwrap();
         fs::write(dir.join(file), &left).unwrap();
-        let mut store = open(engine, &dir, false).unwrap();
+        let mut store = open(engine, &dir, IfMissing::Create).unwrap();
         store.commit(&put(b"a", b"1")).unwrap();
         drop(store);
 
         // The vault may be an older copy, which does not know that a store exists.
         fs::write(dir.join(file), &left).unwrap();
         for _ in 0..2 {
-            match open(engine, &dir, false) {
+            match open(engine, &dir, IfMissing::Create) {
                 Ok(store) => assert_eq!(
                     store.get(b"a").unwrap().as_deref(),
                     Some(&b"1"[..]),
@@ -263,7 +264,7 @@ fn a_first_start_that_was_cut_off_is_begun_again_and_a_store_that_held_something
 fn a_store_that_ended_in_order_is_never_begun_again() {
     for engine in ON_DISK {
         let dir = tempfile::tempdir().unwrap();
-        let mut store = open(engine, dir.path(), false).unwrap();
+        let mut store = open(engine, dir.path(), IfMissing::Create).unwrap();
         store.commit(&put(b"a", b"1")).unwrap();
         drop(store);
 
@@ -271,7 +272,7 @@ fn a_store_that_ended_in_order_is_never_begun_again() {
         fs::remove_file(dir.path().join("commits")).unwrap();
         let data = dir.path().join(engine.data_file());
         fs::write(&data, "damaged").unwrap();
-        let fault = open(engine, dir.path(), false).err();
+        let fault = open(engine, dir.path(), IfMissing::Create).err();
         assert!(
             matches!(fault, Some(StoreFault::Damaged { .. })),
             "{engine}: {fault:?}"
@@ -285,12 +286,12 @@ fn an_end_is_clean_when_the_store_was_closed() {
     for engine in ON_DISK {
         let dir = tempfile::tempdir().unwrap();
         assert!(!ended_cleanly(dir.path()));
-        let mut store = open(engine, dir.path(), false).unwrap();
+        let mut store = open(engine, dir.path(), IfMissing::Create).unwrap();
         store.commit(&put(b"a", b"1")).unwrap();
         assert!(!ended_cleanly(dir.path()));
         drop(store);
         assert!(ended_cleanly(dir.path()));
-        let store = open(engine, dir.path(), true).unwrap();
+        let store = open(engine, dir.path(), IfMissing::Fail).unwrap();
         assert!(!ended_cleanly(dir.path()));
         std::mem::forget(store);
     }

@@ -21,7 +21,11 @@ use crate::{
     },
 };
 
-/// Acts on a new entry, or puts it into the backlog.
+/// Acts on a new entry, or puts it into the backlog (`docs/PROTOCOL.md` §9.7).
+///
+/// # Errors
+/// [`StepError::Misbehaved`] if the entry is malformed, or is not applied while the pairing is
+/// unconfirmed.
 pub fn admit(tx: &mut Tx<'_>, peer: &mut Relationship, mut entry: Verified) -> StepResult<Verdict> {
     let kind = entry.wire().kind;
     let sequence = entry.sequence();
@@ -34,83 +38,97 @@ pub fn admit(tx: &mut Tx<'_>, peer: &mut Relationship, mut entry: Verified) -> S
 
     let mut backlog = Backlog::of(tx, peer.id)?;
     let is_unreadable = verdict == Verdict::Unreadable;
-    match kind {
-        _ if is_unreadable => {}
-        Revoked::KIND | Closed::KIND => backlog.shred_payloads(tx)?,
-        Profile::KIND | Speaks::KIND => drop(backlog.remove(tx, |older| older.kind == kind)?),
-        _ => {}
+    if !is_unreadable {
+        match kind {
+            Revoked::KIND | Closed::KIND => backlog.shred_payloads(tx)?,
+            // These replace all earlier entries of their kind.
+            Profile::KIND | Speaks::KIND => {
+                backlog.remove(tx, |older| older.kind == kind)?;
+            }
+            _ => {}
+        }
     }
 
-    if is_unreadable || verdict == Verdict::NotAllowed && !backlog.entries.is_empty() {
+    // An entry that is not allowed now may depend on an unreadable one before it.
+    let may_depend_on_backlog = verdict == Verdict::NotAllowed && !backlog.entries.is_empty();
+    if is_unreadable || may_depend_on_backlog {
         let payload = entry.payload().map(|payload| payload.as_slice());
-        let payload_bytes = payload.map_or(0, |payload| payload.len() as u64);
-        let entry = Deferred {
+        let deferred = Deferred {
             sequence,
             kind,
             received: tx.wall(),
             is_unreadable,
-            payload_bytes,
+            payload_bytes: payload.map_or(0, |payload| payload.len() as u64),
         };
-
-        // Once the backlog is full the peer gets no more notices, or it could grow our log without
-        // limit.
-        let answers = backlog.entries.len() < BACKLOG_MAX;
-        let dropped = backlog.push(tx, entry, payload)?;
-        if answers {
-            notify(tx, peer, &entry, Notice::TooOld { sequence, kind })?;
-            dropped
-                .iter()
-                .try_for_each(|entry| tell_dropped(tx, peer, entry))?;
-        }
+        defer(tx, peer, &mut backlog, deferred, payload)?;
     }
     Ok(verdict)
+}
+
+/// Adds an entry to the backlog, and notifies the peer of it and of the entries that it displaces.
+fn defer(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    backlog: &mut Backlog,
+    entry: Deferred,
+    payload: Option<&[u8]>,
+) -> StepResult<()> {
+    // Once the backlog is full the peer gets no more notices, or it could grow our log without
+    // limit.
+    let sends_notices = backlog.entries.len() < BACKLOG_MAX;
+    let dropped = backlog.push(tx, entry, payload)?;
+    if !sends_notices {
+        return Ok(());
+    }
+
+    let notice = Notice::TooOld {
+        sequence: entry.sequence,
+        kind: entry.kind,
+    };
+    notify(tx, peer, &entry, notice)?;
+    for displaced in &dropped {
+        tell_dropped(tx, peer, displaced)?;
+    }
+    Ok(())
 }
 
 /// Reads a backlog again. All of it is one step, so that nobody reads under a grant whose
 /// revocation still waits.
 pub(crate) fn reread(tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
     let mut backlog = Backlog::of(tx, id)?;
-    let mut done = Vec::new();
-    let mut is_behind = false;
+    let mut settled = Vec::new();
+    let mut has_unreadable = false;
     for entry in &backlog.entries {
-        if !entry.is_unreadable && done.is_empty() {
+        if !entry.is_unreadable && settled.is_empty() {
             continue;
         }
 
         let mut peer = Relationship::load(tx, id)?;
-        let mut verified = log::reread(
-            tx,
-            &peer,
-            entry.sequence,
-            backlog.payload(tx, entry.sequence)?,
-        )?;
+        let payload = backlog.payload(tx, entry.sequence)?;
+        let mut verified = log::reread(tx, &peer, entry.sequence, payload)?;
         let verdict = tx.attempt(|tx| kinds::hear(tx, &mut peer, &mut verified));
-        is_behind |= verdict == Ok(Verdict::Unreadable);
+        has_unreadable |= verdict == Ok(Verdict::Unreadable);
 
         match verdict {
             Ok(Verdict::Applied) => {}
-            Ok(_) if is_behind => continue,
+            Ok(_) if has_unreadable => continue,
             Err(StepError::Fault(fault)) => return Err(fault.into()),
             // It was acknowledged long ago, so there is no message left to refuse.
             Ok(_) | Err(_) => tell_dropped(tx, &Relationship::load(tx, id)?, entry)?,
         }
-        done.push(entry.sequence);
+        settled.push(entry.sequence);
     }
 
-    backlog.remove(tx, |entry| done.contains(&entry.sequence))?;
+    backlog.remove(tx, |entry| settled.contains(&entry.sequence))?;
     Ok(())
 }
 
 fn tell_dropped(tx: &mut Tx<'_>, peer: &Relationship, entry: &Deferred) -> StepResult<()> {
-    notify(
-        tx,
-        peer,
-        entry,
-        Notice::Dropped {
-            sequence: entry.sequence,
-            kind: entry.kind,
-        },
-    )
+    let notice = Notice::Dropped {
+        sequence: entry.sequence,
+        kind: entry.kind,
+    };
+    notify(tx, peer, entry, notice)
 }
 
 /// Sends a notice about an unreadable entry, but never about a notice, or two nodes could loop for

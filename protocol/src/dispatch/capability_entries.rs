@@ -40,11 +40,11 @@ pub(crate) fn begin_log_with(
     first: impl Into<Draft>,
     extras: Extras,
 ) -> StepResult<()> {
-    let told = Body::spoken();
-    let extras = peer.add_home(tx, extras.with(&told))?;
+    let speaks = Body::spoken();
+    let extras = peer.add_home(tx, extras.with(&speaks))?;
     log::append_with(tx, peer, first, &extras, None)?;
     Capabilities {
-        told,
+        told: speaks,
         ..Capabilities::of(tx, peer.id)?
     }
     .save(tx, peer.id);
@@ -54,10 +54,14 @@ pub(crate) fn begin_log_with(
 /// Appends our list if it differs from the one last sent to the peer.
 pub(crate) fn tell_if_changed(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
     let row = Capabilities::of(tx, peer.id)?;
-    let told = Body::spoken();
-    if row.told != told && peer.may_be_told() {
-        log::append(tx, peer, &told, None)?;
-        Capabilities { told, ..row }.save(tx, peer.id);
+    let speaks = Body::spoken();
+    if row.told != speaks && peer.may_be_told() {
+        log::append(tx, peer, &speaks, None)?;
+        Capabilities {
+            told: speaks,
+            ..row
+        }
+        .save(tx, peer.id);
     }
     Ok(())
 }
@@ -72,12 +76,12 @@ impl EntryHandler for Speaks {
     }
 
     fn apply(
-        said: &Authorized<Self>,
+        entry: &Authorized<Self>,
         (): (),
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        Ok(capabilities::heard(tx, peer.id, said.body().clone())?)
+        Ok(capabilities::heard(tx, peer.id, entry.body().clone())?)
     }
 }
 
@@ -96,12 +100,12 @@ impl EntryHandler for Notice {
     }
 
     fn apply(
-        said: &Authorized<Self>,
+        entry: &Authorized<Self>,
         (): (),
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        if matches!(said.body(), Self::TooOld { .. }) {
+        if matches!(entry.body(), Self::TooOld { .. }) {
             Capabilities {
                 too_old: Some(tx.wall()),
                 ..Capabilities::of(tx, peer.id)?
@@ -109,8 +113,8 @@ impl EntryHandler for Notice {
             .save(tx, peer.id);
         }
         watch_event::of_peer(tx, peer, "notice");
-        threads::heard(tx, peer.id, said.body())?;
-        Ok(breach::heard(tx, peer, said.body())?)
+        threads::heard(tx, peer.id, entry.body())?;
+        Ok(breach::heard(tx, peer, entry.body())?)
     }
 
     fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
@@ -128,6 +132,9 @@ impl EntryHandler for Notice {
     }
 
     fn concerns(&self, grant: GrantId) -> bool {
-        matches!(self, Self::Breach { touched, .. } if touched.iter().any(|(named, _)| *named == grant))
+        let Self::Breach { touched, .. } = self else {
+            return false;
+        };
+        touched.iter().any(|(named, _)| *named == grant)
     }
 }

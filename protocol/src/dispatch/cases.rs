@@ -29,7 +29,10 @@ macro_rules! cases {
 
         $( impl crate::peer::case::Listed for $case {} )*
 
-        #[deny(unreachable_patterns, reason = "two cases with the same TYPE would share their rows")]
+#[deny(
+            unreachable_patterns,
+            reason = "two cases with the same TYPE would share their rows"
+        )]
         const _: fn(u16) = |number| match number {
             $( <$case>::TYPE => (), )*
             _ => (),
@@ -55,9 +58,9 @@ pub type OneSide<'a, 'tx> = (&'a Tx<'tx>, RelationshipId);
 
 /// Acts on the deadlines that have passed. Returns the next one.
 pub(crate) fn meet_deadlines(tx: &mut Tx<'_>) -> StepResult<Option<Timestamp>> {
-    let time = |key: &Key| Timestamp::from_millis(key.number(1));
+    let due_at = |key: &Key| key.deadline_at();
     for (key, row) in tx.scan::<Deadline>(&Key::table(Table::Ends), None, AT_ONCE)? {
-        if time(&key) > tx.wall() {
+        if due_at(&key) > tx.wall() {
             break;
         }
 
@@ -65,21 +68,23 @@ pub(crate) fn meet_deadlines(tx: &mut Tx<'_>) -> StepResult<Option<Timestamp>> {
             Some(peer) if peer.state == PeerState::Pending => pairing_is_due(tx, &peer, row)?,
             Some(peer) => {
                 // Older homes stored the deadlines of grants without a type.
-                if let Some((_, of)) = CASES.iter().find(|(case, _)| *case == row.case.max(GRANT)) {
-                    of.wake(tx, &peer, key.sixteen(9))?;
+                if let Some((_, case_type)) =
+                    CASES.iter().find(|(case, _)| *case == row.case.max(GRANT))
+                {
+                    case_type.wake(tx, &peer, key.deadline_case_id())?;
                 }
             }
-            None if row.case == WISH => tx.note(Note::Wish(key.sixteen(9).into())),
-            None if row.case == OFFER => crate::exchanges::offers::wake(tx, key.sixteen(9).into())?,
+            None if row.case == WISH => tx.note(Note::Wish(key.deadline_case_id().into())),
+            None if row.case == OFFER => {
+                crate::exchanges::offers::wake(tx, key.deadline_case_id().into())?
+            }
             None => {}
         }
         tx.delete(&key);
     }
 
-    Ok(tx
-        .scan_raw(&Key::table(Table::Ends), None, 1)?
-        .first()
-        .map(|(key, _)| time(key)))
+    let next = tx.scan_raw(&Key::table(Table::Ends), None, 1)?;
+    Ok(next.first().map(|(key, _)| due_at(key)))
 }
 
 /// Erases a pairing that nobody confirmed. If our person did, the peer is redialled after 1, 2, 4,
@@ -87,29 +92,32 @@ pub(crate) fn meet_deadlines(tx: &mut Tx<'_>) -> StepResult<Option<Timestamp>> {
 fn pairing_is_due(tx: &mut Tx<'_>, peer: &Relationship, row: Deadline) -> StoreResult<()> {
     if !erase_unconfirmed(tx, peer, tx.now)? {
         tx.touch(peer.id);
-        let again = tx
+        let retry_at = tx
             .wall()
             .after(Duration::from_secs(60 << row.tries.min(10)));
         Deadline {
             tries: row.tries.saturating_add(1),
             ..row
         }
-        .set(tx, again, peer.id);
+        .set(tx, retry_at, peer.id);
     }
     Ok(())
 }
 
 /// Lists all open cases with a peer, for the statement after a restore.
 pub(crate) fn statement(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Resumed> {
-    let open: Result<Vec<_>, _> = CASES.iter().map(|(_, of)| of.open((tx, peer))).collect();
-    Ok(Resumed::of(open?.into_iter().flatten()))
+    let mut open = Vec::new();
+    for (_, case_type) in CASES {
+        open.extend(case_type.open((tx, peer))?);
+    }
+    Ok(Resumed::of(open))
 }
 
 /// Reconciles each case with the peer's statement.
-pub(crate) fn resume(tx: &mut Tx<'_>, peer: &Relationship, said: &Resumed) -> StepResult<()> {
-    CASES
-        .iter()
-        .try_for_each(|(_, of)| of.resume(tx, peer, said))?;
+pub(crate) fn resume(tx: &mut Tx<'_>, peer: &Relationship, statement: &Resumed) -> StepResult<()> {
+    for (_, case_type) in CASES {
+        case_type.resume(tx, peer, statement)?;
+    }
     crate::exchanges::wishes::repeat_choices(tx, peer)?;
     crate::exchanges::rights::repeat_undone(tx, peer)
 }
@@ -119,33 +127,41 @@ pub(crate) fn wants_contact(tx: &Tx<'_>, relationship: &Relationship) -> StoreRe
     if relationship.state != PeerState::Closed {
         return Ok(true);
     }
-    // A peer that takes another copy's log never acknowledges ours.
+    // A peer that follows the log of another copy of our home never acknowledges ours.
     let is_ahead = log::own(tx, relationship)?.is_ahead() && !relationship.is_superseded();
     Ok(is_ahead || remain(tx, relationship.id)? || recalls::is_open(tx, relationship)?)
 }
 
 /// Whether something remains to be settled after the end of a relationship.
 pub(crate) fn remain(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bool> {
-    CASES
-        .iter()
-        .try_fold(false, |any, (_, of)| Ok(any || of.remains((tx, peer))?))
+    for (_, case_type) in CASES {
+        if case_type.remains((tx, peer))? {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 /// The ids of the cases that one side began, and that the other lacks or sees differently.
 pub fn disagreements(ours: OneSide<'_, '_>, theirs: OneSide<'_, '_>) -> StoreResult<Vec<String>> {
-    let ids: Result<Vec<_>, _> = CASES
-        .iter()
-        .map(|(_, of)| of.disagreements(ours, theirs))
-        .collect();
-    Ok(ids?.concat())
+    let mut ids = Vec::new();
+    for (_, case_type) in CASES {
+        ids.extend(case_type.disagreements(ours, theirs)?);
+    }
+    Ok(ids)
 }
 
 /// A type of case as a trait object, so that the types can be listed.
 trait CaseType {
+    /// Acts on a deadline of the case with this id.
     fn wake(&self, tx: &mut Tx<'_>, peer: &Relationship, id: [u8; 16]) -> StepResult<()>;
+    /// Lists the open cases of this type, for the statement after a restore.
     fn open(&self, side: OneSide<'_, '_>) -> StoreResult<Vec<Open>>;
-    fn resume(&self, tx: &mut Tx<'_>, peer: &Relationship, said: &Resumed) -> StepResult<()>;
+    /// Reconciles the cases of this type with the peer's statement.
+    fn resume(&self, tx: &mut Tx<'_>, peer: &Relationship, statement: &Resumed) -> StepResult<()>;
+    /// Whether a case of this type outlives the relationship and is not settled.
     fn remains(&self, side: OneSide<'_, '_>) -> StoreResult<bool>;
+    /// The ids of our cases of this type that the other side lacks or sees differently.
     fn disagreements(
         &self,
         ours: OneSide<'_, '_>,
@@ -167,9 +183,10 @@ impl<C: Case> CaseType for PhantomData<C> {
     fn open(&self, (tx, peer): OneSide<'_, '_>) -> StoreResult<Vec<Open>> {
         let mut open = Vec::new();
         for case in C::open_with(tx, peer)? {
+            let (_, id) = case.key();
             open.push(Open {
                 case: C::TYPE,
-                id: case.key().1.into(),
+                id: id.into(),
                 mine: case.is_ours(),
                 state: case.state(),
             });
@@ -178,11 +195,12 @@ impl<C: Case> CaseType for PhantomData<C> {
         Ok(open)
     }
 
-    fn resume(&self, tx: &mut Tx<'_>, peer: &Relationship, said: &Resumed) -> StepResult<()> {
+    fn resume(&self, tx: &mut Tx<'_>, peer: &Relationship, statement: &Resumed) -> StepResult<()> {
         for case in C::with(tx, peer.id)? {
-            let theirs = said.find(C::TYPE, &case.key().1.into(), !case.is_ours());
+            let (_, id) = case.key();
+            let theirs = statement.find(C::TYPE, &id.into(), !case.is_ours());
             if theirs.is_some() || !case.is_settled() {
-                // The peer may have been restored on an older program. That must not stop the rest.
+                // The peer may have been restored on an older release. That must not stop the rest.
                 unless_too_old(case.resume(theirs, peer, tx))?;
             }
         }
@@ -195,16 +213,17 @@ impl<C: Case> CaseType for PhantomData<C> {
 
     fn disagreements(
         &self,
-        ours: OneSide<'_, '_>,
-        theirs: OneSide<'_, '_>,
+        (our_tx, our_id): OneSide<'_, '_>,
+        (their_tx, their_id): OneSide<'_, '_>,
     ) -> StoreResult<Vec<String>> {
         let mut ids = Vec::new();
-        for case in C::with(ours.0, ours.1)?
+        for case in C::with(our_tx, our_id)?
             .iter()
             .filter(|case| case.is_ours())
         {
-            let id = case.key().1;
-            if !C::find(theirs.0, theirs.1, id)?.is_some_and(|other| case.agrees_with(&other)) {
+            let (_, id) = case.key();
+            let theirs = C::find(their_tx, their_id, id)?;
+            if !theirs.is_some_and(|theirs| case.agrees_with(&theirs)) {
                 ids.push(id.to_string());
             }
         }

@@ -31,11 +31,23 @@ macro_rules! kinds {
     ($( $(#[$only:meta])* $number:literal => $name:ident($body:ty), )*) => {
         /// The body of an entry of any kind.
         #[derive(Clone, Debug, PartialEq, Eq)]
-        #[allow(clippy::large_enum_variant, reason = "a body is decoded, shown and dropped, one at a time")]
+        #[allow(
+            clippy::large_enum_variant,
+            reason = "a body is decoded, shown and dropped, one at a time"
+        )]
         pub enum Body {
-            $( $(#[$only])* $name($body), )*
-            /// A body that this version cannot read, kept as it is.
-            Unknown { kind: u16, bytes: Vec<u8> },
+            $(
+                #[doc = concat!("An entry of kind ", $number, " (`docs/PROTOCOL.md` §9.3).")]
+                $(#[$only])*
+                $name($body),
+            )*
+            /// A body that this version cannot read, retained as it is.
+            Unknown {
+                /// The number of its kind.
+                kind: u16,
+                /// The undecoded body.
+                bytes: Vec<u8>,
+            },
         }
 
         $( $(#[$only])* impl EntryKind for $body { const KIND: u16 = $number; } )*
@@ -54,8 +66,12 @@ macro_rules! kinds {
             fn from(body: &Body) -> Self {
                 match body {
                     $( $(#[$only])* Body::$name(body) => body.into(), )*
-                    Body::Unknown { kind, bytes } =>
-                        Self { kind: *kind, version: None, is_within_limits: true, bytes: bytes.clone() },
+                    Body::Unknown { kind, bytes } => Self {
+                        kind: *kind,
+                        version: None,
+                        is_within_limits: true,
+                        bytes: bytes.clone(),
+                    },
                 }
             }
         }
@@ -64,9 +80,13 @@ macro_rules! kinds {
             /// The number of its kind.
             #[must_use]
             pub fn kind(&self) -> u16 {
-                match self { $( $(#[$only])* Self::$name(_) => $number, )* Self::Unknown { kind, .. } => *kind }
+                match self {
+                    $( $(#[$only])* Self::$name(_) => $number, )*
+                    Self::Unknown { kind, .. } => *kind,
+                }
             }
 
+            /// Describes it as a line of the relationship's history.
             pub(crate) fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
                 match self {
                     $( $(#[$only])* Self::$name(body) => body.line(names), )*
@@ -74,6 +94,7 @@ macro_rules! kinds {
                 }
             }
 
+            /// Whether it belongs to the history of this grant.
             pub(crate) fn concerns(&self, grant: GrantId) -> bool {
                 match self {
                     $( $(#[$only])* Self::$name(body) => body.concerns(grant), )*
@@ -125,7 +146,7 @@ kinds! {
 
 type Decoded = Result<(Body, Extras), DecodeError>;
 
-/// One line of the table.
+/// What the table has for one kind.
 struct Known {
     number: u16,
     name: &'static str,
@@ -149,32 +170,37 @@ fn unread(kind: u16) -> LogLine {
 }
 
 impl Body {
-    /// Reads a body and its extras. What only a newer program can read comes as [`Body::Unknown`].
+    /// Reads a body and its extras. What only a newer release can read comes as [`Body::Unknown`].
+    ///
+    /// # Errors
+    /// A [`DecodeError`] if the bytes are malformed for a kind that this release knows.
     pub fn decode_with_extras(kind: u16, bytes: &[u8]) -> Decoded {
         match known(kind).map(|known| (known.read)(bytes)) {
-            None | Some(Err(DecodeError::Unknown | DecodeError::Newer(_))) => Ok((
-                Self::Unknown {
-                    kind,
-                    bytes: bytes.to_vec(),
-                },
-                Extras::default(),
-            )),
+            None | Some(Err(DecodeError::Unknown | DecodeError::Newer(_))) => {
+                let bytes = bytes.to_vec();
+                Ok((Self::Unknown { kind, bytes }, Extras::default()))
+            }
             Some(read) => read,
         }
     }
 
     /// Reads a body, checks its extras and leaves them out.
+    ///
+    /// # Errors
+    /// As for [`Self::decode_with_extras`].
     pub fn decode(kind: u16, bytes: &[u8]) -> Result<Self, DecodeError> {
-        Ok(Self::decode_with_extras(kind, bytes)?.0)
+        let (body, _) = Self::decode_with_extras(kind, bytes)?;
+        Ok(body)
     }
 
-    /// The kinds, versions and even extras that this program reads.
+    /// The kinds, versions and even-numbered extras that this release reads (`docs/PROTOCOL.md`
+    /// §9.8).
     #[must_use]
     pub fn spoken() -> Speaks {
-        let spoken = |one: &Known| Spoken {
-            kind: one.number,
-            version: (one.newest_version)(),
-            extras: even_numbers(one.number),
+        let spoken = |known: &Known| Spoken {
+            kind: known.number,
+            version: (known.newest_version)(),
+            extras: even_numbers(known.number),
         };
         let mut kinds: Vec<Spoken> = KINDS.iter().map(spoken).collect();
         kinds.extend([Dismissal::KIND, Kept::KIND].map(|kind| Spoken {
@@ -209,9 +235,10 @@ pub(crate) fn hear(
     peer: &mut Relationship,
     entry: &mut Verified,
 ) -> StepResult<Verdict> {
-    known(entry.wire().kind).map_or(Ok(Verdict::Unreadable), |known| {
-        (known.hear)(tx, peer, entry)
-    })
+    match known(entry.wire().kind) {
+        Some(known) => (known.hear)(tx, peer, entry),
+        None => Ok(Verdict::Unreadable),
+    }
 }
 
 /// The log lines of all kinds.
@@ -234,8 +261,7 @@ pub fn kept_body(
     Ok(Some((wire, body)))
 }
 
-/// Decodes the body of an entry that we kept. One that this program can't read is
-/// [`Body::Unknown`].
+/// Decodes the body of a stored entry. One that this release can't read is [`Body::Unknown`].
 pub(crate) fn body_of(wire: &WireBody) -> Body {
     Body::decode(wire.kind, &wire.bytes).unwrap_or_else(|_| Body::Unknown {
         kind: wire.kind,

@@ -34,20 +34,16 @@ impl EntryHandler for Greeted {
     }
 
     fn apply(
-        said: &Authorized<Self>,
+        entry: &Authorized<Self>,
         (): (),
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        watch_event::of_peer(
-            tx,
-            peer,
-            if *said.body() == Self::Waved {
-                "waved"
-            } else {
-                "bowed"
-            },
-        );
+        let event = match entry.body() {
+            Self::Waved => "waved",
+            Self::Bowed => "bowed",
+        };
+        watch_event::of_peer(tx, peer, event);
         Ok(())
     }
 

@@ -9,7 +9,7 @@ use crate::{
     step::{command::Ticket, effect::Effect, event::Event},
 };
 
-/// The source of an event, which is told if the step is refused.
+/// The source of an event, which is notified if the step is refused.
 pub(super) enum Blame {
     Caller(Ticket),
     Request { link: Link, exchange: Exchange },
@@ -25,13 +25,15 @@ impl Blame {
                 link: *link,
                 exchange: *exchange,
             },
-            Event::Answered { outbound_id, .. } => sessions
-                .link_of(*outbound_id)
-                .map_or(Self::Nobody, |link| Self::Answer { link }),
+            Event::Answered { outbound_id, .. } => match sessions.link_of(*outbound_id) {
+                Some(link) => Self::Answer { link },
+                None => Self::Nobody,
+            },
             _ => Self::Nobody,
         }
     }
 
+    /// The link over which the event came, if it came from a peer.
     pub(super) fn link(&self) -> Option<Link> {
         match self {
             Self::Request { link, .. } | Self::Answer { link } => Some(*link),
@@ -39,6 +41,7 @@ impl Blame {
         }
     }
 
+    /// The effects that report a refusal. Only a local caller learns the reason.
     pub(super) fn refused(self, refusal: Refusal) -> Vec<Effect> {
         match self {
             Self::Caller(ticket) => vec![Effect::Reply {

@@ -1,8 +1,8 @@
-//! Reaches peers through markets, and keeps our boxes there open (`docs/PROTOCOL.md` §27).
+//! Reaches peers through markets, and keeps our mailboxes there open (`docs/PROTOCOL.md` §27).
 //!
-//! A link through a box is an ordinary link, with two differences. It serves only whom its box is
-//! for, or two peers could find out that they know the same node. And a failure on it may be the
-//! market's, so it is never the peer's no.
+//! A link through a mailbox is an ordinary link, with two differences. It serves only the peer that
+//! its mailbox is for, or two peers could find out that they know the same node. And a failure on
+//! it may be the market's, so it never counts as a refusal by the peer.
 
 use super::Live;
 use crate::{
@@ -10,6 +10,7 @@ use crate::{
     model::{
         address::any_is_open_to_all,
         id::{InvitationId, Link, OutboundId, RelationshipId},
+        market::MarketAccess,
     },
     peer::{
         boxes::{self, Usage},
@@ -31,11 +32,11 @@ use crate::{
 /// How many relationships one step of a review looks at.
 const REVIEWED_AT_ONCE: usize = 100;
 
-/// A pass over all relationships with boxes, after a start or a change of our markets.
+/// A pass over all relationships with mailboxes, after a start or a change of our markets.
 #[derive(Clone, Copy)]
 pub(super) struct Review {
     after: Option<RelationshipId>,
-    /// The driver knows none of their boxes yet.
+    /// Whether this is the pass after a start, when the driver knows none of the mailboxes yet.
     is_first: bool,
 }
 
@@ -46,7 +47,7 @@ impl Review {
     };
 }
 
-/// A dial, which is an ordinary one unless it has boxes.
+/// The effect that dials these addresses and, if there are any, these mailboxes.
 pub(super) fn dial(outbound_id: OutboundId, addresses: Vec<String>, boxes: Vec<Route>) -> Effect {
     if boxes.is_empty() {
         Effect::Dial {
@@ -62,85 +63,108 @@ pub(super) fn dial(outbound_id: OutboundId, addresses: Vec<String>, boxes: Vec<R
     }
 }
 
-/// Dials these addresses, and the boxes that an invitation or a code names.
+/// Dials these addresses, and the mailboxes that an invitation or a counter code names.
 pub(super) fn dial_inviter(
     tx: &mut Tx<'_>,
     outbound_id: OutboundId,
     addresses: Vec<String>,
     scanned: &Scanned,
 ) -> StoreResult<()> {
-    let ours = markets::ours(tx)?;
-    let named = scanned.boxes(Platform::of(tx)?);
-    let routes = boxes::routes_to(tx, &ours, &named);
+    let our_markets = markets::ours(tx)?;
+    let mailboxes = scanned.boxes(Platform::of(tx)?);
+    let routes = boxes::routes_to(tx, &our_markets, &mailboxes);
     tx.effect(dial(outbound_id, addresses, routes));
     Ok(())
 }
 
-/// Calls a person who chose an offer. Anybody can choose, so only their boxes at our own markets
-/// are called.
+/// Dials a person who chose an offer. Anybody can choose, so only their mailboxes at our own
+/// markets are dialled.
 pub(super) fn dial_chooser(
     tx: &mut Tx<'_>,
     outbound_id: OutboundId,
     scanned: &Scanned,
 ) -> StoreResult<()> {
-    let ours = markets::ours(tx)?;
-    let mut named = scanned.boxes(Platform::of(tx)?);
-    named.retain(|its| ours.iter().any(|market| market.url == its.market));
-    let routes = boxes::routes_to(tx, &ours, &named);
+    let our_markets = markets::ours(tx)?;
+    let mut mailboxes = scanned.boxes(Platform::of(tx)?);
+    mailboxes.retain(|mailbox| {
+        our_markets
+            .iter()
+            .any(|market| market.url == mailbox.market)
+    });
+    let routes = boxes::routes_to(tx, &our_markets, &mailboxes);
     tx.effect(dial(outbound_id, Vec::new(), routes));
     Ok(())
 }
 
-/// Opens and closes a relationship's boxes, so that they fit our markets and its state.
+/// Opens and closes a relationship's mailboxes, so that they match our markets and its state.
 pub(super) fn tend(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StoreResult<()> {
-    if relationship.boxes.is_needed {
-        let ours = markets::ours(tx)?;
-        let has_old_boxes = relationship.boxes.at_former_markets(&ours).next().is_some()
-            || !relationship.legacy_boxes.is_empty();
-        let usage = if has_old_boxes && relationship.is_lending_to_us(tx)? {
-            Usage::HoldingLoans
-        } else if wants_contact(tx, relationship)?
-            || Postings::of(tx, relationship.id)?.owes != Owed::Nothing
-        {
-            Usage::Open
-        } else {
-            Usage::Settled
-        };
+    if !relationship.boxes.is_needed {
+        return Ok(());
+    }
 
-        let mut boxes = relationship.boxes.clone();
-        boxes.place(&ours, usage);
-        relationship.set_boxes(tx, boxes);
+    let our_markets = markets::ours(tx)?;
+    let has_old_mailboxes = relationship
+        .boxes
+        .at_former_markets(&our_markets)
+        .next()
+        .is_some()
+        || !relationship.legacy_boxes.is_empty();
+    let usage = if has_old_mailboxes && relationship.is_lending_to_us(tx)? {
+        Usage::HoldingLoans
+    } else if wants_contact(tx, relationship)?
+        || Postings::of(tx, relationship.id)?.owes != Owed::Nothing
+    {
+        Usage::Open
+    } else {
+        Usage::Settled
+    };
 
-        if !relationship.legacy_boxes.is_empty() && usage != Usage::HoldingLoans {
-            let knows_new_boxes =
-                !relationship.boxes.is_untold && !log::own(tx, relationship)?.is_ahead();
-            if knows_new_boxes || usage == Usage::Settled {
-                relationship.close_legacy_boxes(tx);
-            }
+    let mut mailboxes = relationship.boxes.clone();
+    mailboxes.place(&our_markets, usage);
+    relationship.set_boxes(tx, mailboxes);
+
+    if !relationship.legacy_boxes.is_empty() && usage != Usage::HoldingLoans {
+        let peer_knows_new_mailboxes =
+            !relationship.boxes.is_untold && !log::own(tx, relationship)?.is_ahead();
+        if peer_knows_new_mailboxes || usage == Usage::Settled {
+            relationship.close_legacy_boxes(tx);
         }
     }
     Ok(())
 }
 
+/// Has the driver open, after a start, those `previous` mailboxes that a relationship still uses,
+/// and its legacy ones.
+fn reopen_mailboxes(tx: &mut Tx<'_>, relationship: &Relationship, mut previous: Vec<MarketAccess>) {
+    let serves = Serves::Peer(relationship.id);
+    previous.retain(|mailbox| relationship.boxes.own.contains(mailbox));
+    boxes::shift(tx, &relationship.box_seed(), serves, &[], &previous);
+
+    let legacy_seed = relationship.legacy_box_seed();
+    boxes::shift(tx, &legacy_seed, serves, &[], &relationship.legacy_boxes);
+}
+
 impl Live {
-    /// Gives a relationship boxes if it needs them, before we tell the peer this profile.
+    /// Gives a relationship mailboxes if it needs them, before this profile is sent to the peer.
     pub(super) fn provide_boxes(
         &self,
         tx: &mut Tx<'_>,
         relationship: &mut Relationship,
-        ours: &Profile,
+        our_profile: &Profile,
     ) -> StoreResult<()> {
-        let is_public = any_is_open_to_all(&ours.addresses)
+        let is_public = any_is_open_to_all(&our_profile.addresses)
             || any_is_open_to_all(&relationship.their_profile.addresses);
         if !relationship.boxes.is_needed && (!is_public || self.is_through_market(relationship.id))
         {
-            let mut boxes = relationship.boxes.clone();
-            boxes.need(&markets::ours(tx)?);
-            relationship.set_boxes(tx, boxes);
+            let mut mailboxes = relationship.boxes.clone();
+            mailboxes.need(&markets::ours(tx)?);
+            relationship.set_boxes(tx, mailboxes);
         }
         tend(tx, relationship)
     }
 
+    /// Moves the mailboxes of pairings to our present markets, and restarts the review of all
+    /// others.
     pub(super) fn markets_changed(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         entrances::follow_markets(tx)?;
         self.review = Some(Review {
@@ -150,7 +174,7 @@ impl Live {
         self.review_boxes(tx)
     }
 
-    /// Takes the next step of the review.
+    /// Updates the mailboxes of the review's next page of relationships.
     pub(super) fn review_boxes(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         let Some(Review { after, is_first }) = self.review.take() else {
             return Ok(());
@@ -174,24 +198,13 @@ impl Live {
         )?;
         for (_, PeerRef(id)) in page {
             let mut relationship = Relationship::load(tx, id)?;
-            let before = relationship.boxes.own.clone();
+            let previous = relationship.boxes.own.clone();
             tend(tx, &mut relationship)?;
             self.plan_post(tx, &relationship);
             if is_first {
-                let kept: Vec<_> = before
-                    .into_iter()
-                    .filter(|at| relationship.boxes.own.contains(at))
-                    .collect();
-                boxes::shift(tx, &relationship.box_seed(), Serves::Peer(id), &[], &kept);
-                boxes::shift(
-                    tx,
-                    &relationship.legacy_box_seed(),
-                    Serves::Peer(id),
-                    &[],
-                    &relationship.legacy_boxes,
-                );
-            } else if before != relationship.boxes.own {
-                // It may be within reach now, and has to learn where we are.
+                reopen_mailboxes(tx, &relationship, previous);
+            } else if previous != relationship.boxes.own {
+                // The peer may be reachable now, and has to learn our new mailboxes.
                 tx.touch(id);
             }
         }
@@ -205,8 +218,8 @@ impl Live {
             .is_some_and(|session| session.link.is_through_market())
     }
 
-    /// Whether we answer this peer's hello over a link that came through one of our boxes. `None`
-    /// for other links.
+    /// Whether we answer this peer's hello over a link that came through one of our mailboxes.
+    /// `None` for other links.
     pub(super) fn box_admits(
         &self,
         tx: &Tx<'_>,
@@ -223,7 +236,8 @@ impl Live {
         })
     }
 
-    /// Whether a link may carry this request. An invitation's box knows no other invitation.
+    /// Whether a link may carry this pairing request. An invitation's mailbox serves no other
+    /// invitation.
     pub(super) fn may_pair(&self, tx: &Tx<'_>, link: Link, request: &PairRequest) -> bool {
         match (self.boxed.get(&link), request) {
             (Some(Serves::Peer(_)), _) => false,
@@ -242,8 +256,8 @@ impl Live {
         }
     }
 
-    /// Tries the boxes of a pairing at whose address a stranger answered. Returns whether there are
-    /// any to try.
+    /// Tries the mailboxes of a pairing at whose address a stranger answered. Returns whether there
+    /// are any to try.
     pub(super) fn pair_through_boxes(
         &mut self,
         tx: &mut Tx<'_>,
@@ -253,19 +267,21 @@ impl Live {
             return Ok(false);
         };
         self.let_go(tx, link, None);
+
         let outbound_id = self.outbound_id();
         self.pairings.on_outbound(outbound_id, id);
         dial_inviter(tx, outbound_id, Vec::new(), &scanned)?;
         Ok(true)
     }
 
+    /// Closes the mailboxes of finished invitations, except those that still carry a session.
     pub(super) fn close_invitation_boxes(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
-        let boxed = &self.boxed;
-        let protected = &self.protected;
+        let mailbox_links = &self.boxed;
+        let protected_links = &self.protected;
         let has_session = |id| {
-            protected
+            protected_links
                 .iter()
-                .any(|link| boxed.get(link) == Some(&Serves::Invitation(id)))
+                .any(|link| mailbox_links.get(link) == Some(&Serves::Invitation(id)))
         };
         self.pairings.close_boxes(tx, has_session)
     }

@@ -1,8 +1,9 @@
 //! Counts relationships and open grants, so that `status` does not read them all each time.
 //!
 //! They are read once in a run, when the counts are first needed. In a large company that takes
-//! many steps, and `status` waits for the last. The counts follow what each step writes, so no
-//! writer of these rows has to remember them, and nothing that is stored can disagree.
+//! many steps, and `status` waits for the last. Afterwards the counts are updated from each step's
+//! writes, so the code that writes these rows need not maintain them, and no stored count can be
+//! wrong.
 
 use std::collections::BTreeMap;
 
@@ -23,9 +24,9 @@ use crate::{
 
 /// Rows that are in memory at once during the first count.
 const PAGE: usize = 250;
-/// Pages that the first step counts, which is all of a small home, and pages that each later step
-/// counts.
+/// Pages that the first step counts. They cover all of a small home.
 const PAGES_FIRST: usize = 20;
+/// Pages that each later step counts.
 const PAGES_LATER: usize = 4;
 /// Waiting changes are counted up to this number.
 const DUE_COUNTED_MAX: usize = 10_000;
@@ -33,7 +34,8 @@ const DUE_COUNTED_MAX: usize = 10_000;
 /// The counts as of the last step.
 #[derive(Default)]
 pub(super) struct Census {
-    /// Rows behind this key are not counted yet. Grants sort before relationships.
+    /// Rows after this key are not counted yet. Grants sort before relationships. `None` once all
+    /// are counted.
     cursor: Option<Key>,
     /// The `status` commands that wait for the end of the count.
     waiting: Vec<Ticket>,
@@ -47,7 +49,7 @@ pub(super) struct Census {
     held: OpenGrants,
     /// Columns that are still being delivered.
     backfills: i64,
-    /// What [`Round::set_paced`] was last told in this run.
+    /// The value last passed to [`Round::set_paced`] in this run.
     is_paced: Option<bool>,
 }
 
@@ -55,7 +57,7 @@ pub(super) struct Census {
 struct OpenGrants {
     all: i64,
     /// How many of them end at each time. A held grant stays open after its end, until its lender
-    /// is heard.
+    /// confirms that.
     ends: BTreeMap<Timestamp, i64>,
 }
 
@@ -69,14 +71,18 @@ impl Census {
         Ok(census)
     }
 
+    fn is_complete(&self) -> bool {
+        self.cursor.is_none()
+    }
+
     fn count_pages(&mut self, tx: &Tx<'_>, pages: usize) -> StoreResult<()> {
         for _ in 0..pages {
             let Some(after) = self.cursor.clone() else {
                 break;
             };
             self.cursor = if Table::of(after.as_bytes()) == Some(Table::Grants) {
-                self.count_page(tx, Table::Grants, &after, Self::count_grant)?
-                    .or(Some(Table::Relationships.into()))
+                let last = self.count_page(tx, Table::Grants, &after, Self::count_grant)?;
+                Some(last.unwrap_or_else(|| Table::Relationships.into()))
             } else {
                 self.count_page(tx, Table::Relationships, &after, Self::count_peer)?
             };
@@ -84,7 +90,7 @@ impl Census {
         Ok(())
     }
 
-    /// Returns the page's last key, if more rows may follow.
+    /// Counts one page of a table. Returns its last key, if more rows may follow.
     fn count_page<T: Coded>(
         &mut self,
         tx: &Tx<'_>,
@@ -94,10 +100,13 @@ impl Census {
     ) -> StoreResult<Option<Key>> {
         let page = tx.scan::<T>(&Key::table(table), Some(after), PAGE)?;
         let last = page.get(PAGE - 1).map(|(key, _)| key.clone());
-        page.into_iter().for_each(|(_, row)| count(self, row, 1));
+        for (_, row) in page {
+            count(self, row, 1);
+        }
         Ok(last)
     }
 
+    /// Updates the counts from a step's writes, as far as the first count has come.
     fn follow(&mut self, tx: &Tx<'_>) -> StoreResult<()> {
         for (key, _) in tx.written_keys() {
             if self.cursor.as_ref().is_some_and(|cursor| key > *cursor) {
@@ -112,56 +121,60 @@ impl Census {
         Ok(())
     }
 
+    /// Subtracts a written row as it was before the step, and adds it as it is now.
     fn count_again<T: Coded>(
         &mut self,
         tx: &Tx<'_>,
         key: &Key,
         count: Count<T>,
     ) -> StoreResult<()> {
-        for (row, times) in [(tx.before(key)?, -1), (tx.get(key)?, 1)] {
-            if let Some(row) = row {
-                count(self, row, times);
-            }
+        let old_row = tx.before(key)?;
+        let new_row = tx.get(key)?;
+        if let Some(row) = old_row {
+            count(self, row, -1);
+        }
+        if let Some(row) = new_row {
+            count(self, row, 1);
         }
         Ok(())
     }
 
-    fn count_peer(&mut self, peer: Relationship, times: i64) {
+    fn count_peer(&mut self, peer: Relationship, delta: i64) {
         if matches!(
             peer.state,
             PeerState::Paired | PeerState::Frozen | PeerState::Restored
         ) {
-            self.paired += times;
+            self.paired += delta;
         }
 
         match peer.state {
-            PeerState::Paired if !peer.is_paused_there() => self.back += times,
-            PeerState::Paired | PeerState::Restored => self.away += times,
+            PeerState::Paired if !peer.is_paused_there() => self.back += delta,
+            PeerState::Paired | PeerState::Restored => self.away += delta,
             _ => {}
         }
 
-        if times < 0 {
+        if delta < 0 {
             self.older_than.remove(&peer.id);
         } else if peer.state == PeerState::Frozen && peer.frozen == Some(Freeze::WeAreOlder) {
             self.older_than.insert(peer.id, peer.petname);
         }
     }
 
-    fn count_grant(&mut self, grant: Grant, times: i64) {
+    fn count_grant(&mut self, grant: Grant, delta: i64) {
         if grant.ended.is_some() {
             return;
         }
 
-        self.backfills += times * grant.backfill.len() as i64;
+        self.backfills += delta * grant.backfill.len() as i64;
         let grants = if grant.direction == Direction::Given {
             &mut self.given
         } else {
             &mut self.held
         };
-        grants.all += times;
+        grants.all += delta;
         if let Some(end) = grant.not_after {
             let ending = grants.ends.entry(end).or_default();
-            *ending += times;
+            *ending += delta;
             if *ending == 0 {
                 grants.ends.remove(&end);
             }
@@ -169,12 +182,13 @@ impl Census {
     }
 }
 
-/// Adds a row to the counts so many times: 1, or -1 to take it out.
+/// Adds a row to the counts (with a delta of 1), or subtracts it (-1).
 type Count<T> = fn(&mut Census, T, i64);
 
 impl OpenGrants {
     fn active(&self, now: Timestamp) -> u64 {
-        whole(self.all - self.ends.range(..=now).map(|(_, count)| count).sum::<i64>())
+        let expired: i64 = self.ends.range(..=now).map(|(_, count)| count).sum();
+        whole(self.all - expired)
     }
 }
 
@@ -203,28 +217,23 @@ impl Live {
 
     /// Takes the next step of the first count. It must be called before the step writes anything.
     pub(super) fn count_on(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
-        self.census
-            .iter_mut()
-            .try_for_each(|census| census.count_pages(tx, PAGES_LATER))?;
+        if let Some(census) = &mut self.census {
+            census.count_pages(tx, PAGES_LATER)?;
+        }
         self.answer_status(tx)
     }
 
+    /// Answers the waiting `status` commands, if the count is complete.
     fn answer_status(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
-        let Some(census) = self
-            .census
-            .as_ref()
-            .filter(|census| census.cursor.is_none())
-        else {
+        let Some(census) = self.census.as_ref().filter(|census| census.is_complete()) else {
             return Ok(());
         };
 
         let view = self.status_view(tx, census)?;
-        for ticket in self
-            .census
-            .iter_mut()
-            .flat_map(|census| census.waiting.drain(..))
-        {
-            tx.reply(ticket, Ok(Status::output(view.clone())));
+        if let Some(census) = &mut self.census {
+            for ticket in census.waiting.drain(..) {
+                tx.reply(ticket, Ok(Status::output(view.clone())));
+            }
         }
         Ok(())
     }
@@ -232,9 +241,10 @@ impl Live {
     fn status_view(&self, tx: &Tx<'_>, census: &Census) -> StoreResult<StatusView> {
         let counts = record::counts(tx)?;
         let addresses = self.reachable();
-        let marks = tx.count_up_to(&Key::table(Table::Due), DUE_COUNTED_MAX)? as u64;
-        let mut older_than = Vec::from_iter(census.older_than.values().cloned());
+        let due_marks = tx.count_up_to(&Key::table(Table::Due), DUE_COUNTED_MAX)? as u64;
+        let mut older_than: Vec<_> = census.older_than.values().cloned().collect();
         older_than.sort();
+
         Ok(StatusView {
             name: self.settings.name.clone(),
             kind: self.settings.kind,
@@ -246,7 +256,7 @@ impl Live {
             fields: counts.fields,
             grants_given: census.given.active(tx.wall()),
             grants_held: census.held.active(tx.wall()),
-            due: (marks + whole(census.backfills)).min(DUE_COUNTED_MAX as u64),
+            due: (due_marks + whole(census.backfills)).min(DUE_COUNTED_MAX as u64),
             older_than,
             addresses,
         })
@@ -262,10 +272,8 @@ impl Live {
             None => {}
         }
 
-        if let Some(census) = self
-            .census
-            .as_mut()
-            .filter(|census| census.cursor.is_none())
+        if let Some(census) = &mut self.census
+            && census.is_complete()
         {
             let is_paced = is_company && whole(census.paired) > RESEALED_AT_ONCE_MAX;
             if census.is_paced.replace(is_paced) != Some(is_paced) {

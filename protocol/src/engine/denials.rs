@@ -1,10 +1,10 @@
 //! Notices that a company no longer knows a person, as after a restore from a backup that is older
 //! than their pairing (`docs/PROTOCOL.md` §7.5).
 //!
-//! A company *denies* a hello that it can't place, by answering `Unknown`. One that is offline,
-//! locked, busy or on standby gives no answer, and one that was restored and knows her welcomes the
-//! pairing's keys. So only denials of those keys count. They are not signed, and lead to nothing
-//! but a notice.
+//! A company *denies* a hello that it does not recognise, by answering `Unknown`. One that is
+//! offline, locked, busy or on standby gives no answer, and one that was restored and knows her
+//! accepts the pairing's keys. So only denials of those keys count. They are not signed, and lead
+//! to nothing but a notice.
 
 use std::collections::BTreeMap;
 
@@ -21,14 +21,15 @@ use crate::{
     },
 };
 
-/// Denials of the pairing's keys before the person is told. The present keys are tried in between.
+/// Denials of the pairing's keys before the person is notified. The present keys are tried in
+/// between.
 const DENIALS: u32 = 2;
-/// The counter gets the second turn of dials, and then one in this many, which is about every four
-/// hours. A market lets an address call there only so often, and she may need those calls to
-/// connect again.
+/// The company's counter mailbox gets the second turn of dials, and then one in this many, which is
+/// about every four hours. A market limits how often an address may dial it, and the person may
+/// need those dials to pair again.
 const COUNTER_EVERY: usize = 32;
 
-/// What a person's companies have answered since each last proved itself.
+/// The denials by each of a person's companies since it last authenticated itself.
 #[derive(Default)]
 pub(super) struct Denials(BTreeMap<RelationshipId, Series>);
 
@@ -42,7 +43,7 @@ struct Series {
 }
 
 impl Denials {
-    /// Takes up the notice of an earlier run.
+    /// Restores the notice of an earlier run, if one is stored.
     pub(super) fn take_up(&mut self, tx: &Tx<'_>, id: RelationshipId) -> StoreResult<()> {
         if tx.has(&Key::denied(id))? {
             self.0.entry(id).or_default().count = DENIALS;
@@ -50,6 +51,7 @@ impl Denials {
         Ok(())
     }
 
+    /// Whether a company has denied enough hellos for the person to be notified.
     pub(super) fn are_repeated(&self, id: RelationshipId) -> bool {
         self.0
             .get(&id)
@@ -58,8 +60,9 @@ impl Denials {
 }
 
 impl Live {
-    /// Whether we deny a hello that we can't place. A person never does, and neither does a
-    /// relationship's box. It depends on the link alone, so that nobody learns which routes exist.
+    /// Whether we deny a hello that we do not recognise. A person never does, and neither does a
+    /// relationship's mailbox. It depends on the link alone, so that nobody learns which routes
+    /// exist.
     pub(super) fn denies_over(&self, link: Link) -> bool {
         self.settings.kind == NodeKind::Vendor
             && (!link.is_through_market() || self.boxed.get(&link) == Some(&Serves::Counter))
@@ -72,23 +75,27 @@ impl Live {
         tx: &Tx<'_>,
         peer: &Relationship,
         is_at_other_shard: bool,
-        own: Vec<Route>,
+        own_routes: Vec<Route>,
     ) -> StoreResult<Vec<Route>> {
         if self.settings.kind != NodeKind::Person {
-            return Ok(own);
+            return Ok(own_routes);
         }
 
         let id = peer.id;
         let series = self.denials.0.entry(id).or_default();
         series.is_at_other_shard = is_at_other_shard;
-        let is_due = std::mem::take(&mut series.is_at_counter)
+        let is_counter_due = std::mem::take(&mut series.is_at_counter)
             || self.dialler.turn_of(id) % COUNTER_EVERY == 1;
-        let counter = if is_due && series.count < DENIALS {
+        let counter_routes = if is_counter_due && series.count < DENIALS {
             peer.counter_routes(tx)?
         } else {
             Vec::new()
         };
-        Ok(if counter.is_empty() { own } else { counter })
+        Ok(if counter_routes.is_empty() {
+            own_routes
+        } else {
+            counter_routes
+        })
     }
 
     /// Handles a denied hello, after it was handled like any that failed.
@@ -99,12 +106,8 @@ impl Live {
         link: Link,
         has_pairings_keys: bool,
     ) -> StoreResult<()> {
-        let Some(series) = self
-            .denials
-            .0
-            .get_mut(&id)
-            .filter(|series| !series.is_at_other_shard)
-        else {
+        let series = self.denials.0.get_mut(&id);
+        let Some(series) = series.filter(|series| !series.is_at_other_shard) else {
             return Ok(());
         };
 
@@ -116,12 +119,15 @@ impl Live {
             return Ok(());
         }
 
-        series.count = series.count.saturating_add(u32::from(has_pairings_keys));
+        if has_pairings_keys {
+            series.count = series.count.saturating_add(1);
+        }
         series.is_at_counter = link.is_through_market();
         self.dialler.denied(id, tx.now.running);
+
         if series.count >= DENIALS && !tx.has(&Key::denied(id))? {
             tx.put(&Key::denied(id), &Denied { since: tx.wall() });
-            // Whoever caches relationships learns of a change by this row.
+            // Saving the relationship makes the caches of it refresh.
             peer.save(tx);
         }
         Ok(())
@@ -132,9 +138,9 @@ impl Live {
         self.denials.0.remove(&id);
         if self.settings.kind == NodeKind::Person && tx.has(&Key::denied(id))? {
             tx.delete(&Key::denied(id));
-            Relationship::find(tx, id)?
-                .iter()
-                .for_each(|peer| peer.save(tx));
+            if let Some(peer) = Relationship::find(tx, id)? {
+                peer.save(tx);
+            }
         }
         Ok(())
     }

@@ -1,4 +1,4 @@
-//! Dials the peers whose time has come, at their addresses first and then at their boxes.
+//! Dials the peers that are due, at their addresses first and then at their mailboxes.
 
 use super::{
     Live,
@@ -6,7 +6,7 @@ use super::{
     links::is_over,
 };
 use crate::{
-    link::dialler::TURNS_MAX,
+    link::dialler::{DialProblem, TURNS_MAX},
     model::{
         address::any_is_public,
         id::{OutboundId, RelationshipId},
@@ -26,15 +26,18 @@ use crate::{
 };
 
 impl Live {
+    /// Dials every peer that is due, after reading the next waiting peers from the store if it is
+    /// time for that.
     pub(super) fn dial(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        if let Some(last) = self.dialler.turn(tx.now.running) {
+        if let Some(cursor) = self.dialler.turn(tx.now.running) {
             let rows = tx.scan::<PeerRef>(
                 &Key::table(Table::Waiting),
-                last.map(Key::waiting).as_ref(),
+                cursor.map(Key::waiting).as_ref(),
                 TURNS_MAX,
             )?;
-            let next: Vec<RelationshipId> = rows.into_iter().map(|(_, PeerRef(id))| id).collect();
-            self.dialler.take_turn(&next, tx.now.running);
+            let waiting: Vec<RelationshipId> =
+                rows.into_iter().map(|(_, PeerRef(id))| id).collect();
+            self.dialler.take_turn(&waiting, tx.now.running);
         }
 
         while let Some(id) = self.dialler.take_due(tx.now.running) {
@@ -49,9 +52,9 @@ impl Live {
             }
 
             let mut relationship = Relationship::find(tx, id)?;
-            relationship
-                .iter_mut()
-                .try_for_each(|peer| boxes::tend(tx, peer))?;
+            if let Some(peer) = &mut relationship {
+                boxes::tend(tx, peer)?;
+            }
             let Some(relationship) = relationship.filter(|peer| !is_over && peer.can_be_dialled())
             else {
                 self.dialler.forget(id);
@@ -63,30 +66,32 @@ impl Live {
         Ok(())
     }
 
-    /// Dials a peer. Once a stranger has answered at an address, which would always win, the boxes
-    /// get every second turn for themselves.
+    /// Dials a peer. Once a stranger has answered at one of its addresses, every second turn goes
+    /// to its mailboxes alone, since the stranger would always answer first.
     fn dial_peer(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
         let turn = self.dialler.turn_of(relationship.id);
         let met_stranger = self.dialler.met_stranger(relationship.id);
         let routes = [relationship.routes(), relationship.lone_counter_routes(tx)?].concat();
-        let turns = if met_stranger && !routes.is_empty() {
+
+        let stride = if met_stranger && !routes.is_empty() {
             2
         } else {
             1
         };
-        let (addresses, is_at_other_shard) = if turn.is_multiple_of(turns) {
-            addresses_of_turn(tx, relationship, turn / turns, met_stranger)?
+        let target = if turn.is_multiple_of(stride) {
+            addresses_of_turn(tx, relationship, turn / stride, met_stranger)?
         } else {
-            (Vec::new(), false)
+            TurnAddresses::default()
         };
-        let routes = self.routes_of_turn(tx, relationship, is_at_other_shard, routes)?;
+        let routes = self.routes_of_turn(tx, relationship, target.is_at_other_shard, routes)?;
+
         let outbound_id = self.outbound_id();
         self.dialler.dialling(outbound_id, relationship.id);
-        tx.effect(dial(outbound_id, addresses, routes));
+        tx.effect(dial(outbound_id, target.addresses, routes));
         Ok(())
     }
 
-    /// Makes the further dials of those who scanned a counter code.
+    /// Dials again for the pairings by counter code that have to try another address.
     pub(super) fn redial_counters(&mut self, tx: &mut Tx<'_>) {
         for redial in self.pairings.take_redials() {
             if let Some(link) = redial.former {
@@ -128,7 +133,8 @@ impl Live {
             if self.is_through_market(id) {
                 return Ok(());
             }
-            self.dialler.failed(id, "peer-unreachable", tx.now, tx.rng);
+            self.dialler
+                .failed(id, DialProblem::Unreachable, tx.now, tx.rng);
             self.unreached(tx, id)?;
             self.release_reads_of(tx, id)?;
         } else if let Some(id) = self.pairings.take_outbound(outbound_id) {
@@ -137,6 +143,7 @@ impl Live {
         Ok(())
     }
 
+    /// Syncs with the peer that sent a gossip hint, dialling it if it is not connected.
     pub(super) fn hinted(&mut self, tx: &mut Tx<'_>, bytes: &[u8]) -> StepResult<()> {
         // After a system sleep, the hint tags may be hours out of date.
         self.hints_stale = self.hints.refresh(tx)?;
@@ -144,11 +151,7 @@ impl Live {
             return Ok(());
         };
 
-        match self
-            .sessions
-            .of(id)
-            .and_then(|session| self.sessions.get_mut(session))
-        {
+        match self.sessions.newest_mut(id) {
             Some(session) => session.wanted = true,
             None => {
                 self.dialler.hurry(id, tx.now.running);
@@ -159,26 +162,41 @@ impl Live {
     }
 }
 
-/// The addresses for one turn of dials. Some turns may go to the other shards of a company, which
-/// the flag says.
+/// The addresses to dial in one turn.
+#[derive(Default)]
+struct TurnAddresses {
+    addresses: Vec<String>,
+    /// Whether they are those of another of the company's shards than the one that knows us.
+    is_at_other_shard: bool,
+}
+
+/// Chooses a peer's addresses for one turn of dials. Some turns may go to the other shards of a
+/// company.
 fn addresses_of_turn(
     tx: &Tx<'_>,
     peer: &Relationship,
     turn: usize,
     met_stranger: bool,
-) -> StoreResult<(Vec<String>, bool)> {
-    let told = &peer.their_profile.addresses;
-    if peer.their_profile.kind != NodeKind::Vendor {
-        return Ok((peer.whereabouts.to_dial(told, turn, met_stranger), false));
-    }
-
-    Ok(
+) -> StoreResult<TurnAddresses> {
+    let announced = &peer.their_profile.addresses;
+    let addresses = if peer.their_profile.kind == NodeKind::Vendor {
         match domain::shards(tx, peer.id)?.turn(turn, met_stranger, tx.wall()) {
-            DialTarget::Other(addresses) => (addresses, true),
-            DialTarget::Own(turn) if met_stranger => {
-                (peer.whereabouts.to_dial_past_one(told, turn), false)
+            DialTarget::Other(addresses) => {
+                return Ok(TurnAddresses {
+                    addresses,
+                    is_at_other_shard: true,
+                });
             }
-            DialTarget::Own(turn) => (peer.whereabouts.to_dial(told, turn, false), false),
-        },
-    )
+            DialTarget::Own(turn) if met_stranger => {
+                peer.whereabouts.to_dial_past_one(announced, turn)
+            }
+            DialTarget::Own(turn) => peer.whereabouts.to_dial(announced, turn, met_stranger),
+        }
+    } else {
+        peer.whereabouts.to_dial(announced, turn, met_stranger)
+    };
+    Ok(TurnAddresses {
+        addresses,
+        is_at_other_shard: false,
+    })
 }

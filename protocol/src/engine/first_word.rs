@@ -15,8 +15,10 @@ use crate::{
 const PATIENCE: Duration = Duration::from_secs(2);
 /// The most peers that are remembered as synced. The set is cleared when it is full.
 const HEARD_MAX: usize = 65_536;
+/// The most reads that wait at once. Further ones are answered without a delay.
 const WAITING_MAX: usize = 1_024;
 
+/// A `Get` command that waits for its lender.
 #[derive(Debug)]
 pub(super) struct WaitingRead {
     pub(super) ticket: Ticket,
@@ -35,6 +37,7 @@ pub(super) struct FirstWord {
 }
 
 impl FirstWord {
+    /// Whether a read from this lender has to wait, because it has not synced in this run.
     pub(super) fn is_awaited(&self, relationship: RelationshipId) -> bool {
         !self.heard.contains(&relationship) && self.has_room()
     }
@@ -43,6 +46,7 @@ impl FirstWord {
         self.waiting.len() < WAITING_MAX
     }
 
+    /// Holds a read back until its lender has synced, or for [`PATIENCE`] at most.
     pub(super) fn wait(
         &mut self,
         ticket: Ticket,
@@ -82,6 +86,7 @@ impl FirstWord {
             .collect()
     }
 
+    /// When the first waiting read times out, on the monotonic clock.
     pub(super) fn next_at(&self) -> Option<Duration> {
         self.waiting.iter().map(|read| read.deadline).min()
     }

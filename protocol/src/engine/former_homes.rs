@@ -1,7 +1,7 @@
 //! Probes for a peer's old home after a restore, and ends the pause if it is not found.
 //!
 //! A person's old node dials us by itself. A company's does not, so during the pause we probe its
-//! old addresses and boxes with its old keys every hour. That goes on for the full time if the
+//! old addresses and mailboxes with its old keys every hour. That goes on for the full time if the
 //! company's domain ends the pause early.
 
 use std::{collections::BTreeMap, time::Duration};
@@ -32,6 +32,7 @@ use crate::{
 
 const PROBE_EVERY: Duration = Duration::from_secs(3_600);
 
+/// The probes that are in flight, and when the next are due.
 #[derive(Default)]
 pub(super) struct Probes {
     /// Keyed by the outbound id of the dial, and later by that of the hello.
@@ -43,6 +44,7 @@ pub(super) struct Probes {
 }
 
 impl Probes {
+    /// Whether this is the dial or the hello of a probe.
     pub(super) fn has(&self, outbound_id: OutboundId) -> bool {
         self.under_way.contains_key(&outbound_id)
     }
@@ -53,37 +55,36 @@ impl Probes {
 }
 
 impl Live {
+    /// Probes the former homes of all paused peers, ends the pauses that are over, and drops the
+    /// former keys that have expired.
     pub(super) fn look_for_former_homes(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         let now = tx.now;
-        let probes = &mut self.probes;
         let rows = tx.scan_all::<FormerKeys>(&Key::table(Table::FormerKeys))?;
-        probes.next_at = (!rows.is_empty()).then_some(now.running + PROBE_EVERY);
-        probes.pause_ends = None;
+        self.probes.next_at = (!rows.is_empty()).then_some(now.running + PROBE_EVERY);
+        self.probes.pause_ends = None;
+
         for (key, former) in rows {
-            let id = RelationshipId::from_bytes(key.sixteen(0));
-            let open = Relationship::find(tx, id)?.filter(Relationship::may_be_told);
-            let until = open
-                .as_ref()
-                .and_then(|relationship| relationship.doubts.paused_until);
-            if until.is_none() && !(open.is_some() && restore_key::ended_early(tx, id)?) {
+            let id = key.relationship_id();
+            let Some(peer) = Relationship::find(tx, id)?.filter(Relationship::may_be_told) else {
+                former.expire(tx, id, now.wall);
+                continue;
+            };
+            let paused_until = peer.doubts.paused_until;
+            if paused_until.is_none() && !restore_key::ended_early(tx, id)? {
                 former.expire(tx, id, now.wall);
                 continue;
             }
 
-            if let Some(until) = until.filter(|until| now.wall < *until) {
-                self.probes.pause_ends = Some(
-                    self.probes
-                        .pause_ends
-                        .map_or(until, |first| first.min(until)),
-                );
+            if let Some(until) = paused_until
+                && now.wall < until
+                && self.probes.pause_ends.is_none_or(|first| until < first)
+            {
+                self.probes.pause_ends = Some(until);
             }
 
             if !self.probes.is_probing(id) {
-                if let Some(relationship) = &open {
-                    former
-                        .homes
-                        .iter()
-                        .for_each(|home| self.probe(tx, relationship, home));
+                for home in &former.homes {
+                    self.probe(tx, &peer, home);
                 }
                 self.lift_if_due(tx, id)?;
             }
@@ -91,8 +92,8 @@ impl Live {
         Ok(())
     }
 
-    /// Dials the addresses and the boxes of a former home separately, since a thief may answer at
-    /// the addresses.
+    /// Dials the addresses and the mailboxes of a former home separately, since a thief may answer
+    /// at the addresses.
     fn probe(&mut self, tx: &mut Tx<'_>, relationship: &Relationship, home: &FormerHome) {
         let Some(keys) = home.sets.first() else {
             return;
@@ -118,6 +119,7 @@ impl Live {
         }
     }
 
+    /// Sends a hello with the former keys over the link that a probe has opened.
     pub(super) fn probe_connected(
         &mut self,
         tx: &mut Tx<'_>,
@@ -164,6 +166,7 @@ impl Live {
             if let Some(Ok(SessionAnswer::Welcome { noise })) = answer.map(SessionAnswer::decode)
                 && let Ok(session) = self.sessions.welcomed(hello, &noise, tx.now.running)
             {
+                // The former home still runs, so two nodes claim to be the peer.
                 claim::contest(tx, &mut Relationship::load(tx, id)?)?;
                 self.sessions.object(session, Objection::Replaced);
                 self.send_objection(tx, session);
@@ -181,7 +184,8 @@ impl Live {
         tx: &mut Tx<'_>,
         relationship: &Relationship,
         session: SessionRef,
-        (route, generation): (RouteId, u32),
+        route: RouteId,
+        generation: u32,
         noise: &[u8],
     ) -> StepResult<Option<Vec<u8>>> {
         let former = FormerKeys::of(tx, relationship.id)?;
@@ -196,7 +200,7 @@ impl Live {
         Ok(answer)
     }
 
-    /// A pause ends when its time is over and the last probes have found nobody.
+    /// Ends a peer's pause if its time is over and the last probes have found nobody.
     fn lift_if_due(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
         let mut relationship = Relationship::load(tx, id)?;
         let is_due = relationship

@@ -30,7 +30,7 @@ use crate::{
         command::{
             self, AnyCommand, Command, NodeKind, Outcome, PeerState, Ticket, WordsAre, downcast,
         },
-        effect::{Effect, Message},
+        effect::{Channel, Effect, Message},
         event::Event,
         store::{Overlay, Row, StoreFault, StoreResult, View},
         table::{Key, Table},
@@ -46,15 +46,16 @@ pub(super) fn is_inside(link: Link) -> bool {
     link.0 >= INSIDE
 }
 
-/// The tickets of the host's own commands: one whose answer it reads, and one whose answer it
-/// drops.
+/// The ticket of the host's own commands whose reply it reads.
 const AWAITED: Ticket = Ticket(u64::MAX);
+/// The ticket of the host's own commands whose reply it drops.
 const IGNORED: Ticket = Ticket(u64::MAX - 1);
-/// Ticks that a removed assistant gets to confirm that it dropped its loans. Each loan takes one,
+/// Ticks that a removed assistant gets to confirm that it purged its grants. Each grant takes one,
 /// between those of other jobs.
 const LAST_TICKS: usize = 256;
 
-/// The engines of one home.
+/// The engines of one home: the person's, and one for each of their assistants. A driver uses it
+/// like a single [`Engine`].
 pub struct Host {
     person: Engine,
     holders: BTreeMap<AgentId, Holder>,
@@ -65,12 +66,14 @@ pub struct Host {
 
 struct Holder {
     engine: Engine,
+    /// The prefix under which its rows are stored.
     space: [u8; 16],
     /// Its relationship id in the person's engine. `None` while the two are pairing.
     relationship: Option<RelationshipId>,
     link: Option<Link>,
 }
 
+/// One of the host's engines.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Side {
     Person,
@@ -87,12 +90,16 @@ struct HostStep<'a> {
     queue: VecDeque<(Side, Event)>,
     /// Who waits for the answer to each request.
     requests: BTreeMap<u64, (Side, OutboundId)>,
+    /// The reply to the last command with the ticket [`AWAITED`].
     reply: Option<Outcome>,
 }
 
 impl Host {
     /// Opens all engines. Assistants are removed if the home was restored or no longer has a
     /// passphrase.
+    ///
+    /// # Errors
+    /// As [`Engine::open`], and [`StoreFault::Damaged`] if an assistant's keys are missing.
     pub fn open(
         view: &dyn View,
         vault: Vault,
@@ -108,51 +115,44 @@ impl Host {
             last_number: INSIDE,
             sweeps: true,
         };
-        let mut turn = HostStep::new(&mut host, view, rng, now);
-        turn.step = step;
-        let agents = turn.read(Agent::all)?;
-
-        for agent in &agents {
-            let id = AgentId::of(&agent.name);
-            let row: Option<VaultRow> = turn.read(|tx| tx.get(&id.key(Table::AgentVaults)))?;
-            let vault = row.and_then(|row| Vault::read(&row.0).ok()?.unlock_open().ok());
-            let vault =
-                vault.ok_or_else(|| StoreFault::damaged("an assistant's keys are missing"))?;
-            turn.start(&agent.name, vault, agent.space, Some(agent.relationship))?;
-        }
+        let mut host_step = HostStep::new(&mut host, view, rng, now);
+        host_step.step = step;
+        let agents = host_step.read(Agent::all)?;
 
         // All are started first, since the person's engine dials all its peers at once.
+        for agent in &agents {
+            let vault = host_step.load_vault(AgentId::of(&agent.name))?;
+            host_step.start(&agent.name, vault, agent.space, Some(agent.relationship))?;
+        }
+
         for agent in agents {
             let id = AgentId::of(&agent.name);
-            turn.connect(id)?;
+            host_step.connect(id)?;
 
-            let is_restored = turn.state(agent.relationship)? == PeerState::Restored;
+            let is_restored = host_step.state(agent.relationship)? == PeerState::Restored;
             if is_restored {
                 // The assistant comes from the same backup, so it has no reason to pause the
                 // person.
-                let command = command::Resume {
+                let resume = command::Resume {
                     peer: PERSON.to_owned(),
-                }
-                .erase();
-                turn.run(
-                    Side::Agent(id),
-                    Event::Command {
-                        ticket: IGNORED,
-                        command,
-                    },
-                )?;
+                };
+                host_step.run(Side::Agent(id), command_event(IGNORED, resume))?;
             }
             if is_restored || !is_protected {
-                turn.tell(command::Forget {
+                host_step.tell(command::Forget {
                     peer: agent.relationship.long(),
                 })?;
             }
         }
 
-        let step = turn.finish()?;
+        let step = host_step.finish()?;
         Ok((host, step))
     }
 
+    /// Handles one event as [`Engine::handle`] does, together with all the messages that it causes
+    /// between the engines.
+    ///
+    /// # Errors
     /// As [`Engine::handle`].
     pub fn handle(
         &mut self,
@@ -161,37 +161,38 @@ impl Host {
         rng: &mut dyn CryptoRng,
         view: &dyn View,
     ) -> StoreResult<Step> {
-        let is_ours = matches!(
+        let is_host_command = matches!(
             event,
             Event::Command {
                 command: AnyCommand::AddAgent { .. } | AnyCommand::AsAgent(..),
                 ..
             }
         );
-        if self.holders.is_empty() && !self.sweeps && !is_ours {
+        if self.holders.is_empty() && !self.sweeps && !is_host_command {
             return self.person.handle(event, now, rng, view);
         }
 
-        let mut turn = HostStep::new(self, view, rng, now);
+        let mut host_step = HostStep::new(self, view, rng, now);
         match event {
-            Event::Command { ticket, command } => turn.command(ticket, command)?,
-            Event::Tick => turn.tick()?,
-            event => turn.run(Side::Person, event)?,
+            Event::Command { ticket, command } => host_step.command(ticket, command)?,
+            Event::Tick => host_step.tick()?,
+            event => host_step.run(Side::Person, event)?,
         }
-        turn.finish()
+        host_step.finish()
     }
 
-    /// As [`Engine::wake_in`].
+    /// How long the driver may wait before it sends [`Event::Tick`]: the shortest
+    /// [`Engine::wake_in`] of all engines.
     #[must_use]
     pub fn wake_in(&self, now: Now) -> Option<Duration> {
         if self.sweeps {
             return Some(Duration::ZERO);
         }
-        let holders = self
+        let assistants = self
             .holders
             .values()
-            .filter_map(|holder| holder.engine.wake_in(now));
-        holders.chain(self.person.wake_in(now)).min()
+            .filter_map(|assistant| assistant.engine.wake_in(now));
+        assistants.chain(self.person.wake_in(now)).min()
     }
 
     /// The person's engine, which builds every message for the network.
@@ -211,7 +212,7 @@ impl Host {
     fn at(&self, link: Link) -> Option<AgentId> {
         self.holders
             .iter()
-            .find(|(_, holder)| holder.link == Some(link))
+            .find(|(_, assistant)| assistant.link == Some(link))
             .map(|(id, _)| *id)
     }
 
@@ -236,17 +237,13 @@ impl<'a> HostStep<'a> {
         }
     }
 
+    /// Runs a command in the engine that it is for, or adds an assistant.
     fn command(&mut self, ticket: Ticket, command: AnyCommand) -> StoreResult<()> {
         let outcome = match command {
             AnyCommand::AsAgent(id, command) if self.host.holders.contains_key(&id) => {
                 self.connect(id)?;
-                return self.run(
-                    Side::Agent(id),
-                    Event::Command {
-                        ticket,
-                        command: *command,
-                    },
-                );
+                let command = *command;
+                return self.run(Side::Agent(id), Event::Command { ticket, command });
             }
             AnyCommand::AsAgent(id, _) => Err(Refusal::NoAgent {
                 name: id.to_string(),
@@ -254,7 +251,7 @@ impl<'a> HostStep<'a> {
             AnyCommand::AddAgent { name, company } => match self.add(name, company) {
                 Ok(()) => Ok((command::AddAgent::output(()), Vec::new())),
                 Err(StepError::Refused(refusal)) => Err(refusal),
-                Err(stop) => return Err(stop.into_fault()),
+                Err(error) => return Err(error.into_fault()),
             },
             command => return self.run(Side::Person, Event::Command { ticket, command }),
         };
@@ -262,13 +259,16 @@ impl<'a> HostStep<'a> {
         Ok(())
     }
 
+    /// Creates an assistant with a vault of its own, and pairs it with the person.
     fn add(&mut self, name: String, company: Option<String>) -> StepResult<()> {
         self.ask(Side::Person, Change::MakeRoom(name.clone()))?;
+
         let id = AgentId::of(&name);
-        let mut space = [0; 16];
-        self.rng.fill_bytes(&mut space);
+        let mut namespace = [0; 16];
+        self.rng.fill_bytes(&mut namespace);
         let (vault, _) = Vault::create(Protection::None, self.rng);
-        self.start(&name, vault, space, None)?;
+        self.start(&name, vault, namespace, None)?;
+
         let relationship = self.pair(id, &name)?;
         self.host.holder(id).relationship = Some(relationship);
         self.save_vault(id);
@@ -277,7 +277,7 @@ impl<'a> HostStep<'a> {
             name,
             company,
             relationship,
-            space,
+            space: namespace,
         }))?)
     }
 
@@ -290,91 +290,81 @@ impl<'a> HostStep<'a> {
             id,
             words: WordsAre::TheSame,
         };
+
         let invite = command::Invite::new(INVITATION_LIFETIME);
         let (invitation, text, _) = self.ask(agent, invite)?;
-        let ours = self.ask(
-            Side::Person,
-            command::Accept {
-                text,
-                petname: None,
-            },
-        )?;
-        let theirs = self.ask(agent, confirm(invitation))?;
-        self.ask(Side::Person, confirm(ours.id))?;
+        let accept = command::Accept {
+            text,
+            petname: None,
+        };
+        let persons_pairing = self.ask(Side::Person, accept)?;
+        let agents_pairing = self.ask(agent, confirm(invitation))?;
+        self.ask(Side::Person, confirm(persons_pairing.id))?;
 
-        self.ask(
-            agent,
-            command::Rename {
-                old: theirs.peer.ok_or_else(failed)?,
-                new: PERSON.to_owned(),
-            },
-        )?;
-        self.ask(
-            Side::Person,
-            command::Rename {
-                old: ours.peer.ok_or_else(failed)?,
-                new: name.to_owned(),
-            },
-        )?;
+        let name_person = command::Rename {
+            old: agents_pairing.peer.ok_or_else(failed)?,
+            new: PERSON.to_owned(),
+        };
+        self.ask(agent, name_person)?;
+        let name_agent = command::Rename {
+            old: persons_pairing.peer.ok_or_else(failed)?,
+            new: name.to_owned(),
+        };
+        self.ask(Side::Person, name_agent)?;
+
         Ok(self.read(|tx| Relationship::paired(tx, name))?.id)
     }
 
+    fn load_vault(&mut self, id: AgentId) -> StoreResult<Vault> {
+        let row: Option<VaultRow> = self.read(|tx| tx.get(&id.key(Table::AgentVaults)))?;
+        let vault = row.and_then(|row| Vault::read(&row.0).ok()?.unlock_open().ok());
+        vault.ok_or_else(|| StoreFault::damaged("an assistant's keys are missing"))
+    }
+
+    /// Opens an assistant's engine on its part of the store.
     fn start(
         &mut self,
         name: &str,
         vault: Vault,
-        space: [u8; 16],
+        namespace: [u8; 16],
         relationship: Option<RelationshipId>,
     ) -> StoreResult<()> {
         let id = AgentId::of(name);
         let settings = Settings::new(name, NodeKind::Agent);
         let view = Space {
             all: Overlay::new(self.view, &self.step.writes),
-            space,
+            space: namespace,
         };
         let (engine, step) = Engine::open(&view, vault, settings, self.now, self.rng)?;
-        self.host.holders.insert(
-            id,
-            Holder {
-                engine,
-                space,
-                relationship,
-                link: None,
-            },
-        );
+        let assistant = Holder {
+            engine,
+            space: namespace,
+            relationship,
+            link: None,
+        };
+        self.host.holders.insert(id, assistant);
         self.take(Side::Agent(id), step)?;
 
-        self.run(
-            Side::Agent(id),
-            Event::Listening {
-                addresses: vec![address(space)],
-            },
-        )
+        let addresses = vec![address(namespace)];
+        self.run(Side::Agent(id), Event::Listening { addresses })
     }
 
+    /// Has the person's engine dial an assistant, unless the two are connected or still pairing.
     fn connect(&mut self, id: AgentId) -> StoreResult<()> {
-        match *self.host.holder(id) {
-            Holder {
-                link: None,
-                relationship: Some(peer),
-                ..
-            } => self.tell(command::Sync {
+        let assistant = self.host.holder(id);
+        match (assistant.link, assistant.relationship) {
+            (None, Some(peer)) => self.tell(command::Sync {
                 peer: Some(peer.long()),
             }),
             _ => Ok(()),
         }
     }
 
-    /// One engine works per tick, because the step in which the person's engine changes a key of
-    /// its vault must write nothing.
+    /// Ticks one engine. Only one works per tick, because the step in which the person's engine
+    /// changes a key of its vault must write nothing.
     fn tick(&mut self) -> StoreResult<()> {
-        match self
-            .host
-            .holders
-            .keys()
-            .copied()
-            .find(|id| self.host.is_due(*id, self.now))
-        {
+        let mut assistants = self.host.holders.keys().copied();
+        match assistants.find(|id| self.host.is_due(*id, self.now)) {
             Some(id) => self.run(Side::Agent(id), Event::Tick),
             None if self.host.sweeps => self.sweep(),
             None => self.run(Side::Person, Event::Tick),
@@ -383,104 +373,101 @@ impl<'a> HostStep<'a> {
 
     /// Deletes one page of the rows that belong to no assistant.
     fn sweep(&mut self) -> StoreResult<()> {
+        let table = [Table::AgentRows.byte()];
         let mut after = None;
-        while let Some((key, _)) = self
-            .view
-            .scan(&[Table::AgentRows.byte()], after.as_deref(), 1)?
-            .pop()
-        {
-            let space = Key::from_stored(key).sixteen(0);
-            if self
+        while let Some((key, _)) = self.view.scan(&table, after.as_deref(), 1)?.pop() {
+            let namespace = Key::from_stored(key).first_id();
+            let is_used = self
                 .host
                 .holders
                 .values()
-                .all(|holder| holder.space != space)
-            {
-                let rows = self.view.scan(&within(space, &[]), None, STEP_WRITES_MAX)?;
-                self.host.sweeps = !rows.is_empty();
-                rows.into_iter()
-                    .for_each(|(key, _)| self.step.writes.delete(key));
-                return Ok(());
+                .any(|assistant| assistant.space == namespace);
+            if is_used {
+                // Skip to the next namespace.
+                after = Some(within(namespace, &[u8::MAX]));
+                continue;
             }
-            after = Some(within(space, &[u8::MAX]));
+
+            let rows = self
+                .view
+                .scan(&within(namespace, &[]), None, STEP_WRITES_MAX)?;
+            self.host.sweeps = !rows.is_empty();
+            for (key, _) in rows {
+                self.step.writes.delete(key);
+            }
+            return Ok(());
         }
 
         self.host.sweeps = false;
         Ok(())
     }
 
-    /// Removes the assistants whose relationship ended in this step, or never began.
+    /// Returns the step, after removing the assistants whose relationship ended in it, or never
+    /// began.
     fn finish(mut self) -> StoreResult<Step> {
-        for (id, peer) in Vec::from_iter(
-            self.host
-                .holders
-                .iter()
-                .map(|(id, holder)| (*id, holder.relationship)),
-        ) {
-            if let Some(peer) = peer
-                && (self
-                    .step
-                    .writes
-                    .written(Key::relationship(peer).as_bytes())
-                    .is_none()
-                    || self.state(peer)? != PeerState::Closed)
-            {
-                continue;
+        let assistants: Vec<_> = self
+            .host
+            .holders
+            .iter()
+            .map(|(id, assistant)| (*id, assistant.relationship))
+            .collect();
+        for (id, relationship) in assistants {
+            let has_ended = match relationship {
+                Some(peer) => self.was_closed_in_this_step(peer)?,
+                None => true,
+            };
+            if has_ended {
+                self.remove_assistant(id)?;
             }
-
-            self.connect(id)?;
-            for _ in 0..LAST_TICKS {
-                if self.host.is_due(id, self.now) {
-                    self.run(Side::Agent(id), Event::Tick)?;
-                }
-            }
-
-            self.cut(id);
-            self.tell(Change::Remove(id))?;
-            self.host.holders.remove(&id);
-            self.host.sweeps = true;
         }
         Ok(self.step)
     }
 
-    fn read<T>(&mut self, look: impl FnOnce(&Tx<'_>) -> T) -> T {
-        look(&Tx::new(
-            &Overlay::new(self.view, &self.step.writes),
-            self.host.person.vault_mut(),
-            self.rng,
-            self.now,
-        ))
+    fn was_closed_in_this_step(&mut self, peer: RelationshipId) -> StoreResult<bool> {
+        let key = Key::relationship(peer);
+        let is_written = self.step.writes.written(key.as_bytes()).is_some();
+        Ok(is_written && self.state(peer)? == PeerState::Closed)
+    }
+
+    /// Lets an assistant confirm its purges, and then drops its engine. Later ticks delete its
+    /// rows.
+    fn remove_assistant(&mut self, id: AgentId) -> StoreResult<()> {
+        self.connect(id)?;
+        for _ in 0..LAST_TICKS {
+            if self.host.is_due(id, self.now) {
+                self.run(Side::Agent(id), Event::Tick)?;
+            }
+        }
+
+        self.cut(id);
+        self.tell(Change::Remove(id))?;
+        self.host.holders.remove(&id);
+        self.host.sweeps = true;
+        Ok(())
+    }
+
+    /// Reads the person's rows, with this step's writes so far.
+    fn read<T>(&mut self, query: impl FnOnce(&Tx<'_>) -> T) -> T {
+        let view = Overlay::new(self.view, &self.step.writes);
+        let tx = Tx::new(&view, self.host.person.vault_mut(), self.rng, self.now);
+        query(&tx)
     }
 
     fn state(&mut self, peer: RelationshipId) -> StoreResult<PeerState> {
         Ok(self.read(|tx| Relationship::load(tx, peer))?.state)
     }
 
+    /// Runs a command in one engine, and returns its output.
     fn ask<C: Command>(&mut self, side: Side, command: C) -> StepResult<C::Output> {
-        self.run(
-            side,
-            Event::Command {
-                ticket: AWAITED,
-                command: command.erase(),
-            },
-        )?;
-        Ok(self
-            .reply
-            .take()
-            .transpose()?
-            .and_then(downcast)
-            .ok_or(Refusal::PairingFailed {})?
-            .0)
+        self.run(side, command_event(AWAITED, command))?;
+        let reply = self.reply.take().transpose()?;
+        let (output, _) = reply.and_then(downcast).ok_or(Refusal::PairingFailed {})?;
+        Ok(output)
     }
 
+    /// Runs a command in the person's engine, and drops its reply.
     fn tell(&mut self, command: impl Command) -> StoreResult<()> {
-        self.run(
-            Side::Person,
-            Event::Command {
-                ticket: IGNORED,
-                command: command.erase(),
-            },
-        )
+        self.run(Side::Person, command_event(IGNORED, command))
     }
 
     /// Handles an event and all that follows from it between the engines.
@@ -494,15 +481,15 @@ impl<'a> HostStep<'a> {
 
             // An engine answers at once or never.
             if self.queue.is_empty() {
-                let unanswered = std::mem::take(&mut self.requests).into_values();
-                self.queue.extend(
-                    unanswered.map(|(side, outbound_id)| (side, Event::Failed { outbound_id })),
-                );
+                for (side, outbound_id) in std::mem::take(&mut self.requests).into_values() {
+                    self.queue.push_back((side, Event::Failed { outbound_id }));
+                }
             }
         }
         Ok(())
     }
 
+    /// Calls `work` with one engine and its view of the store.
     fn with<T>(
         &mut self,
         side: Side,
@@ -512,108 +499,70 @@ impl<'a> HostStep<'a> {
         match side {
             Side::Person => work(&mut self.host.person, self.now, self.rng, &all),
             Side::Agent(id) => {
-                let holder = self.host.holder(id);
-                work(
-                    &mut holder.engine,
-                    self.now,
-                    self.rng,
-                    &Space {
-                        all,
-                        space: holder.space,
-                    },
-                )
+                let assistant = self.host.holder(id);
+                let view = Space {
+                    all,
+                    space: assistant.space,
+                };
+                work(&mut assistant.engine, self.now, self.rng, &view)
             }
         }
     }
 
+    /// Adds one engine's writes to the host's step, and performs its effects.
     fn take(&mut self, side: Side, step: Step) -> StoreResult<()> {
         if let Side::Agent(id) = side {
-            let space = self.host.holder(id).space;
+            let namespace = self.host.holder(id).space;
             for (key, value) in step.writes.writes() {
                 match value {
-                    Some(value) => self.step.writes.put(within(space, key), value.to_vec()),
-                    None => self.step.writes.delete(within(space, key)),
+                    Some(value) => self.step.writes.put(within(namespace, key), value.to_vec()),
+                    None => self.step.writes.delete(within(namespace, key)),
                 }
             }
         } else {
             self.step.writes.append(step.writes);
             self.step.changed.extend(step.changed);
         }
-        step.effects
-            .into_iter()
-            .try_for_each(|effect| self.perform(side, effect))
+
+        for effect in step.effects {
+            self.perform(side, effect)?;
+        }
+        Ok(())
     }
 
+    /// Performs an effect in memory if it is between the engines. The person's other effects, and
+    /// all other replies, go to the driver.
     fn perform(&mut self, side: Side, effect: Effect) -> StoreResult<()> {
-        match (side, effect) {
-            (
-                _,
-                Effect::Reply {
-                    ticket: AWAITED,
-                    outcome,
-                },
-            ) => self.reply = Some(outcome),
-            (
-                _,
-                Effect::Reply {
-                    ticket: IGNORED, ..
-                }
-                | Effect::Protect {
-                    link: Link(INSIDE..),
-                }
-                | Effect::Refuse {
-                    exchange: Exchange(INSIDE..),
-                },
-            ) => {}
-            (
-                _,
-                Effect::Close {
-                    link: link @ Link(INSIDE..),
-                },
-            ) => {
+        match effect {
+            Effect::Reply {
+                ticket: AWAITED,
+                outcome,
+            } => self.reply = Some(outcome),
+            Effect::Reply {
+                ticket: IGNORED, ..
+            } => {}
+            Effect::Reply { .. } => self.step.effects.push(effect),
+            Effect::Protect { link } if is_inside(link) => {}
+            Effect::Refuse {
+                exchange: Exchange(INSIDE..),
+            } => {}
+            Effect::Close { link } if is_inside(link) => {
                 if let Some(id) = self.host.at(link) {
                     self.cut(id);
                 }
             }
-            (
-                _,
-                Effect::Send {
-                    outbound_id,
-                    link: link @ Link(INSIDE..),
-                    channel,
-                    message,
-                },
-            ) => {
-                let Some(bytes) = self.bytes(side, message)? else {
-                    return Ok(());
-                };
-
-                let exchange = Exchange(self.host.number());
-                self.requests.insert(exchange.0, (side, outbound_id));
-                if let Some(id) = self.host.at(link) {
-                    let other = if side == Side::Person {
-                        Side::Agent(id)
-                    } else {
-                        Side::Person
-                    };
-                    self.queue.push_back((
-                        other,
-                        Event::Request {
-                            link,
-                            exchange,
-                            channel,
-                            bytes,
-                        },
-                    ));
-                }
+            Effect::Send {
+                outbound_id,
+                link,
+                channel,
+                message,
+            } if is_inside(link) => {
+                self.pass_request(side, outbound_id, link, channel, message)?;
             }
-            (
-                _,
-                Effect::Answer {
-                    exchange: Exchange(number @ INSIDE..),
-                    message,
-                },
-            ) => {
+            Effect::Answer {
+                exchange: Exchange(number @ INSIDE..),
+                message,
+            } => {
                 if let Some(bytes) = self.bytes(side, message)?
                     && let Some((asker, outbound_id)) = self.requests.remove(&number)
                 {
@@ -621,6 +570,14 @@ impl<'a> HostStep<'a> {
                         .push_back((asker, Event::Answered { outbound_id, bytes }));
                 }
             }
+            effect => self.perform_outward_effect(side, effect),
+        }
+        Ok(())
+    }
+
+    /// Handles an effect that an engine means for the network or the disk.
+    fn perform_outward_effect(&mut self, side: Side, effect: Effect) {
+        match (side, effect) {
             (
                 Side::Person,
                 Effect::Dial {
@@ -628,18 +585,47 @@ impl<'a> HostStep<'a> {
                     addresses,
                 },
             ) => self.dial(outbound_id, addresses),
-            (Side::Person, effect) | (_, effect @ Effect::Reply { .. }) => {
-                self.step.effects.push(effect)
+            (Side::Person, effect) => self.step.effects.push(effect),
+            (Side::Agent(_), Effect::Dial { outbound_id, .. }) => {
+                self.queue
+                    .push_back((side, Event::DialFailed { outbound_id }));
             }
-            (Side::Agent(_), Effect::Dial { outbound_id, .. }) => self
-                .queue
-                .push_back((side, Event::DialFailed { outbound_id })),
             (Side::Agent(id), Effect::ReplaceVault) => {
                 self.save_vault(id);
                 self.queue.push_back((side, Event::VaultReplaced));
             }
             // Nothing of an assistant reaches the network or the person's watchers.
             (Side::Agent(_), _) => {}
+        }
+    }
+
+    /// Queues a request for the engine at the other end of an internal link.
+    fn pass_request(
+        &mut self,
+        sender: Side,
+        outbound_id: OutboundId,
+        link: Link,
+        channel: Channel,
+        message: Message,
+    ) -> StoreResult<()> {
+        let Some(bytes) = self.bytes(sender, message)? else {
+            return Ok(());
+        };
+
+        let exchange = Exchange(self.host.number());
+        self.requests.insert(exchange.0, (sender, outbound_id));
+        if let Some(id) = self.host.at(link) {
+            let receiver = match sender {
+                Side::Person => Side::Agent(id),
+                Side::Agent(_) => Side::Person,
+            };
+            let request = Event::Request {
+                link,
+                exchange,
+                channel,
+                bytes,
+            };
+            self.queue.push_back((receiver, request));
         }
         Ok(())
     }
@@ -650,67 +636,61 @@ impl<'a> HostStep<'a> {
         })
     }
 
+    /// Connects the person to the assistant that has this address. Any other dial goes to the
+    /// driver.
     fn dial(&mut self, outbound_id: OutboundId, addresses: Vec<String>) {
-        let Some((&id, _)) = self
-            .host
-            .holders
-            .iter()
-            .find(|(_, holder)| addresses == [address(holder.space)])
-        else {
-            return self.step.effects.push(Effect::Dial {
+        let mut assistants = self.host.holders.iter();
+        let target = assistants.find(|(_, assistant)| addresses == [address(assistant.space)]);
+        let Some((&id, _)) = target else {
+            self.step.effects.push(Effect::Dial {
                 outbound_id,
                 addresses,
             });
+            return;
         };
 
         self.cut(id);
         let link = Link(self.host.number());
         self.host.holder(id).link = Some(link);
-        self.queue.push_back((
-            Side::Agent(id),
-            Event::LinkUp {
-                link,
-                outbound_id: None,
-            },
-        ));
 
-        self.queue.push_back((
-            Side::Person,
-            Event::LinkUp {
-                link,
-                outbound_id: Some(outbound_id),
-            },
-        ));
+        let link_up = |outbound_id| Event::LinkUp { link, outbound_id };
+        self.queue.push_back((Side::Agent(id), link_up(None)));
+        self.queue
+            .push_back((Side::Person, link_up(Some(outbound_id))));
     }
 
     fn cut(&mut self, id: AgentId) {
         if let Some(link) = self.host.holder(id).link.take() {
-            self.queue.extend(
-                [Side::Agent(id), Side::Person].map(|side| (side, Event::LinkDown { link })),
-            );
+            self.queue
+                .push_back((Side::Agent(id), Event::LinkDown { link }));
+            self.queue
+                .push_back((Side::Person, Event::LinkDown { link }));
         }
     }
 
+    /// Queues the command that stores an assistant's vault among the person's rows.
     fn save_vault(&mut self, id: AgentId) {
         let vault = VaultRow(self.host.holder(id).engine.vault_bytes(self.rng).to_vec());
-        let command = Change::Vault(id, vault).erase();
-        self.queue.push_back((
-            Side::Person,
-            Event::Command {
-                ticket: IGNORED,
-                command,
-            },
-        ));
+        let event = command_event(IGNORED, Change::Vault(id, vault));
+        self.queue.push_back((Side::Person, event));
+    }
+}
+
+fn command_event(ticket: Ticket, command: impl Command) -> Event {
+    Event::Command {
+        ticket,
+        command: command.erase(),
     }
 }
 
 /// The address that an assistant claims to listen on. No such host can exist (RFC 6761).
-fn address(space: [u8; 16]) -> String {
-    format!("/dns/{:032x}.invalid/tcp/1", u128::from_be_bytes(space))
+fn address(namespace: [u8; 16]) -> String {
+    format!("/dns/{:032x}.invalid/tcp/1", u128::from_be_bytes(namespace))
 }
 
-fn within(space: [u8; 16], key: &[u8]) -> Vec<u8> {
-    [&[Table::AgentRows.byte()][..], &space, key].concat()
+/// The key under which the home's store has an assistant's row.
+fn within(namespace: [u8; 16], key: &[u8]) -> Vec<u8> {
+    [&[Table::AgentRows.byte()][..], &namespace, key].concat()
 }
 
 /// The store as one assistant's engine sees it.
@@ -729,9 +709,11 @@ impl View for Space<'_> {
         let rows = self
             .all
             .scan(&within(self.space, prefix), after.as_deref(), limit)?;
+
+        let prefix_len = 1 + self.space.len();
         Ok(rows
             .into_iter()
-            .map(|(key, value)| (key[1 + self.space.len()..].to_vec(), value))
+            .map(|(key, value)| (key[prefix_len..].to_vec(), value))
             .collect())
     }
 }

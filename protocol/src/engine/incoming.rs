@@ -2,9 +2,10 @@
 
 use super::{Live, host, resuming::Asking};
 use crate::{
+    link::session::Hello,
     model::{
         codec::Coded,
-        id::{Exchange, InvitationId, Link, OutboundId},
+        id::{Exchange, InvitationId, Link, OutboundId, RouteId},
         refusal::Refusal,
     },
     operations::restore,
@@ -21,6 +22,7 @@ use crate::{
 };
 
 impl Live {
+    /// Answers or refuses a request on the pairing channel.
     pub(super) fn pair_request(
         &mut self,
         tx: &mut Tx<'_>,
@@ -37,23 +39,19 @@ impl Live {
         };
 
         let profile = self.first_profile(tx);
-        match self.pairings.request(tx, link, request, &profile)? {
-            Some(answer) => tx.effect(Effect::Answer {
-                exchange,
-                message: Message::Bytes(answer.encode()),
-            }),
-            None => tx.effect(Effect::Refuse { exchange }),
-        }
+        let answer = self.pairings.request(tx, link, request, &profile)?;
+        answer_or_refuse(tx, exchange, answer.map(|answer| answer.encode()));
         Ok(())
     }
 
+    /// Sends a pairing's next request, if it has one.
     pub(super) fn pairing_work(
         &mut self,
         tx: &mut Tx<'_>,
         id: InvitationId,
-        work: Option<(Link, PairRequest)>,
+        next_request: Option<(Link, PairRequest)>,
     ) {
-        if let Some((link, request)) = work {
+        if let Some((link, request)) = next_request {
             let outbound_id = self.outbound_id();
             self.pairings.on_outbound(outbound_id, id);
             let message = Message::Bytes(request.encode());
@@ -66,6 +64,7 @@ impl Live {
         }
     }
 
+    /// Routes the answer to a request of ours: that of a pairing, a hello or a sync.
     pub(super) fn answered(
         &mut self,
         tx: &mut Tx<'_>,
@@ -77,84 +76,112 @@ impl Live {
         }
 
         if let Some(id) = self.pairings.take_outbound(outbound_id) {
-            let answer = PairAnswer::decode(bytes).unwrap_or(PairAnswer::Failed);
-            if matches!(answer, PairAnswer::NoSuchCode | PairAnswer::Failed)
-                && self.pair_through_boxes(tx, id)?
-            {
-                return Ok(());
-            }
-
-            let refusal = match answer {
-                PairAnswer::Busy => Some(Refusal::CounterBusy {}),
-                PairAnswer::NoSuchCode => Some(Refusal::CodeUnknownThere {}),
-                _ => None,
-            };
-            if refusal.is_some_and(|why| self.pairings.turned_away(tx, id, why)) {
-                return Ok(());
-            }
-
-            let profile = self.first_profile(tx);
-            let work = self.pairings.answered(tx, id, answer, &profile)?;
-            self.pairing_work(tx, id, work);
-            return self.greet_chooser(tx, id);
+            self.on_pair_answer(tx, id, bytes)
+        } else if let Some(hello) = self.sessions.take_hello(outbound_id) {
+            self.on_hello_answer(tx, hello, bytes)
+        } else if let Some((session, counter)) = self.sessions.take_request(outbound_id) {
+            self.on_sync_answer(tx, session, counter, bytes)
+        } else {
+            Ok(())
         }
+    }
 
-        if let Some(hello) = self.sessions.take_hello(outbound_id) {
-            let id = hello.relationship;
-            let link = hello.link;
-            let has_pairings_keys = hello.has_pairings_keys();
-            let answer = SessionAnswer::decode(bytes);
-            let welcomed = match &answer {
-                Ok(SessionAnswer::Welcome { noise }) => {
-                    self.sessions.welcomed(hello, noise, tx.now.running).ok()
-                }
-                _ => None,
-            };
-            match welcomed {
-                Some(session) => self.proved(tx, session)?,
-                None => self.not_welcome(tx, id, link)?,
-            }
-            if matches!(answer, Ok(SessionAnswer::Unknown)) {
-                self.denied(tx, id, link, has_pairings_keys)?;
-            }
+    /// Continues a pairing with the inviter's answer.
+    fn on_pair_answer(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: InvitationId,
+        bytes: &[u8],
+    ) -> StepResult<()> {
+        let answer = PairAnswer::decode(bytes).unwrap_or(PairAnswer::Failed);
+        if matches!(answer, PairAnswer::NoSuchCode | PairAnswer::Failed)
+            && self.pair_through_boxes(tx, id)?
+        {
             return Ok(());
         }
 
-        if let Some((session, counter)) = self.sessions.take_request(outbound_id) {
-            match SessionAnswer::decode(bytes) {
-                Ok(SessionAnswer::Sealed { sealed }) => {
-                    match self.sessions.open_answer(session, counter, &sealed) {
-                        Ok(said) => {
-                            let height = said.sync.heads.last().map(|head| head.sequence());
-                            self.said(tx, session, said, Asking::Us)?;
-                            height.map_or(Ok(()), |height| {
-                                self.note_older_copy(tx, session, height)
-                            })?;
-                            self.note_rival(tx, session, counter)?;
-                            self.sessions.prefer_direct(session);
-                            self.part(tx, session)?;
-                            self.see_off(session);
-                            self.end_if_spent(tx, session);
-                        }
-                        Err(_) => self.drop_session(tx, session),
-                    }
-                }
-                Ok(_) | Err(_) => self.drop_session(tx, session),
-            }
+        let refusal = match answer {
+            PairAnswer::Busy => Some(Refusal::CounterBusy {}),
+            PairAnswer::NoSuchCode => Some(Refusal::CodeUnknownThere {}),
+            _ => None,
+        };
+        if let Some(refusal) = refusal
+            && self.pairings.turned_away(tx, id, refusal)
+        {
+            return Ok(());
         }
+
+        let profile = self.first_profile(tx);
+        let next_request = self.pairings.answered(tx, id, answer, &profile)?;
+        self.pairing_work(tx, id, next_request);
+        self.greet_chooser(tx, id)
+    }
+
+    /// Opens the session if the answer completes our handshake. Any other answer fails the hello.
+    fn on_hello_answer(&mut self, tx: &mut Tx<'_>, hello: Hello, bytes: &[u8]) -> StepResult<()> {
+        let id = hello.relationship;
+        let link = hello.link;
+        let used_restore_keys = hello.has_pairings_keys();
+
+        match SessionAnswer::decode(bytes) {
+            Ok(SessionAnswer::Welcome { noise }) => {
+                match self.sessions.welcomed(hello, &noise, tx.now.running) {
+                    Ok(session) => self.proved(tx, session),
+                    Err(_) => self.not_welcome(tx, id, link),
+                }
+            }
+            Ok(SessionAnswer::Unknown) => {
+                self.not_welcome(tx, id, link)?;
+                Ok(self.denied(tx, id, link, used_restore_keys)?)
+            }
+            _ => self.not_welcome(tx, id, link),
+        }
+    }
+
+    /// Processes the answer to our sync request with this counter. One that does not open ends the
+    /// session.
+    fn on_sync_answer(
+        &mut self,
+        tx: &mut Tx<'_>,
+        session: SessionRef,
+        counter: u64,
+        bytes: &[u8],
+    ) -> StepResult<()> {
+        let message = match SessionAnswer::decode(bytes) {
+            Ok(SessionAnswer::Sealed { sealed }) => {
+                self.sessions.open_answer(session, counter, &sealed).ok()
+            }
+            _ => None,
+        };
+        let Some(message) = message else {
+            self.drop_session(tx, session);
+            return Ok(());
+        };
+
+        let head_sequence = message.sync.heads.last().map(|head| head.sequence());
+        self.said(tx, session, message, Asking::Us)?;
+        if let Some(sequence) = head_sequence {
+            self.note_older_copy(tx, session, sequence)?;
+        }
+        self.note_rival(tx, session, counter)?;
+
+        self.sessions.prefer_direct(session);
+        self.part(tx, session)?;
+        self.see_off(session);
+        self.end_if_spent(tx, session);
         Ok(())
     }
 
+    /// Ends a session through a market once its peer has used up its share of the market.
     fn end_if_spent(&mut self, tx: &mut Tx<'_>, session: SessionRef) {
-        if self
-            .sessions
-            .peer_of(session)
-            .is_some_and(|peer| !self.has_share(tx, session.link, peer))
+        if let Some(peer) = self.sessions.peer_of(session)
+            && !self.has_share(tx, session.link, peer)
         {
             self.sessions.remove(session);
         }
     }
 
+    /// Handles a request of ours that got no answer.
     pub(super) fn failed(&mut self, tx: &mut Tx<'_>, outbound_id: OutboundId) -> StepResult<()> {
         if self.take_decline(tx, outbound_id) {
             return Ok(());
@@ -172,6 +199,7 @@ impl Live {
         Ok(())
     }
 
+    /// Answers a request on the session channel: a hello, a recall or a sealed message.
     pub(super) fn session_request(
         &mut self,
         tx: &mut Tx<'_>,
@@ -192,79 +220,100 @@ impl Live {
                 noise,
             } => {
                 let session = SessionRef { id: session, link };
-                let answer = match Relationship::routed(tx, route)? {
-                    Some(peer)
-                        if self.may_greet(tx, link, peer.id)?
-                            && !is_assistant_outside(tx, &peer, link)? =>
-                    {
-                        if !self.has_share(tx, link, peer.id) {
-                            tx.effect(Effect::Refuse { exchange });
-                            return Ok(());
-                        }
-                        match restore::keys_to_answer(tx, &peer, generation)?.and_then(|set| {
-                            self.sessions.answer_hello(tx, &peer, session, &set, &noise)
-                        }) {
-                            None => self.answer_former_home(
-                                tx,
-                                &peer,
-                                session,
-                                (route, generation),
-                                &noise,
-                            )?,
-                            answer => answer,
-                        }
-                    }
-                    _ => None,
-                };
-
-                // An unknown route is answered like a failed handshake.
-                match answer.or_else(|| {
-                    self.denies_over(link)
-                        .then(|| SessionAnswer::Unknown.encode())
-                }) {
-                    Some(bytes) => tx.effect(Effect::Answer {
-                        exchange,
-                        message: Message::Bytes(bytes),
-                    }),
-                    None => tx.effect(Effect::Refuse { exchange }),
-                }
+                let answer = self.answer_to_hello(tx, session, route, generation, &noise)?;
+                answer_or_refuse(tx, exchange, answer);
+                Ok(())
             }
-            SessionRequest::Recall { recall } => self.answer_recall(tx, link, exchange, &recall)?,
+            SessionRequest::Recall { recall } => self.answer_recall(tx, link, exchange, &recall),
             SessionRequest::Sealed {
                 session,
                 counter,
                 sealed,
             } => {
                 let session = SessionRef { id: session, link };
-                self.end_if_spent(tx, session);
-                if self.sessions.get_mut(session).is_none() {
-                    let message = Message::Bytes(SessionAnswer::Unknown.encode());
-                    tx.effect(Effect::Answer { exchange, message });
-                    return Ok(());
-                }
-
-                let said = self.sessions.open_request(session, counter, &sealed)?;
-                self.proved(tx, session)?;
-                self.said(tx, session, said, Asking::Them)?;
-                if self.sessions.get_mut(session).is_none() {
-                    let message = Message::Bytes(SessionAnswer::Unknown.encode());
-                    tx.effect(Effect::Answer { exchange, message });
-                    return Ok(());
-                }
-
-                self.carried_by_answer(tx, session)?;
-                tx.effect(Effect::Answer {
-                    exchange,
-                    message: Message::SyncAnswer { session, counter },
-                });
+                let message = match self.receive_sync_request(tx, session, counter, &sealed)? {
+                    Some(message) => message,
+                    None => Message::Bytes(SessionAnswer::Unknown.encode()),
+                };
+                tx.effect(Effect::Answer { exchange, message });
+                Ok(())
             }
         }
-        Ok(())
+    }
+
+    /// Runs our half of a handshake, and returns the encoded answer. `None` refuses the hello.
+    fn answer_to_hello(
+        &mut self,
+        tx: &mut Tx<'_>,
+        session: SessionRef,
+        route: RouteId,
+        generation: u32,
+        noise: &[u8],
+    ) -> StepResult<Option<Vec<u8>>> {
+        let link = session.link;
+        let mut welcome = None;
+        if let Some(peer) = Relationship::routed(tx, route)?
+            && self.may_greet(tx, link, peer.id)?
+            && !is_assistant_outside(tx, &peer, link)?
+        {
+            if !self.has_share(tx, link, peer.id) {
+                return Ok(None);
+            }
+
+            if let Some(keys) = restore::keys_to_answer(tx, &peer, generation)? {
+                welcome = self.sessions.answer_hello(tx, &peer, session, &keys, noise);
+            }
+            if welcome.is_none() {
+                welcome = self.answer_former_home(tx, &peer, session, route, generation, noise)?;
+            }
+        }
+
+        // An unknown route is answered like a failed handshake.
+        if welcome.is_none() && self.denies_over(link) {
+            return Ok(Some(SessionAnswer::Unknown.encode()));
+        }
+        Ok(welcome)
+    }
+
+    /// Processes a peer's sealed request, and returns our answer. `None` if the session is unknown,
+    /// or ends with this request.
+    fn receive_sync_request(
+        &mut self,
+        tx: &mut Tx<'_>,
+        session: SessionRef,
+        counter: u64,
+        sealed: &[u8],
+    ) -> StepResult<Option<Message>> {
+        self.end_if_spent(tx, session);
+        if self.sessions.get_mut(session).is_none() {
+            return Ok(None);
+        }
+
+        let message = self.sessions.open_request(session, counter, sealed)?;
+        self.proved(tx, session)?;
+        self.said(tx, session, message, Asking::Them)?;
+        if self.sessions.get_mut(session).is_none() {
+            return Ok(None);
+        }
+
+        self.carried_by_answer(tx, session)?;
+        Ok(Some(Message::SyncAnswer { session, counter }))
     }
 }
 
-/// Whether one of our assistants calls over the network. Only somebody with a backup, which holds
-/// its keys, would.
+/// Answers a request with these bytes, or refuses it if there are none.
+fn answer_or_refuse(tx: &mut Tx<'_>, exchange: Exchange, answer: Option<Vec<u8>>) {
+    match answer {
+        Some(bytes) => tx.effect(Effect::Answer {
+            exchange,
+            message: Message::Bytes(bytes),
+        }),
+        None => tx.effect(Effect::Refuse { exchange }),
+    }
+}
+
+/// Whether one of our assistants connects over the network. Only somebody with a backup, which
+/// holds its keys, would.
 fn is_assistant_outside(tx: &Tx<'_>, peer: &Relationship, link: Link) -> StepResult<bool> {
     Ok(!host::is_inside(link) && Agent::is(tx, peer)?)
 }

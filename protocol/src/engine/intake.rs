@@ -1,6 +1,6 @@
-//! Takes in a peer's acknowledgements, entries and heads (docs/PROTOCOL.md §11).
+//! Receives a peer's acknowledgements, entries and heads (`docs/PROTOCOL.md` §11).
 //!
-//! This is the only way in, for the message of a session and for one that a market kept.
+//! This is the only way in, for the message of a session and for a kept message alike.
 
 use super::{Live, sync::Heard};
 use crate::{
@@ -36,7 +36,7 @@ use crate::{
     wire::{doubt::Doubt, header::SignedHead, session::Sync},
 };
 
-/// The way by which a message came.
+/// How a message arrived.
 #[derive(Clone, Copy)]
 pub(super) enum Source {
     Session(SessionRef),
@@ -50,99 +50,112 @@ pub(super) enum Source {
 
 impl Live {
     /// Processes one message: verifies its `have`, applies its entries, then records the `have`,
-    /// and last takes its heads.
+    /// and last processes its heads.
     pub(super) fn sync(&mut self, tx: &mut Tx<'_>, source: Source, sync: Sync) -> StepResult<()> {
         let (id, session) = match source {
             Source::Kept { peer, .. } => (peer, None),
             Source::Session(session) => match self.sessions.get_mut(session) {
-                Some(known) => (known.relationship, Some(session)),
+                Some(state) => (state.relationship, Some(session)),
                 None => return Ok(()),
             },
         };
         let noted_before = Noted::of(tx, id)?;
         let mut noted = noted_before;
         let claims = self.judge_have(tx, id, &sync, &mut noted)?;
-
-        if matches!(
-            source,
+        match source {
+            Source::Kept { is_fresh: true, .. } => self.recognised(tx, id)?,
+            // Anybody can replay an old post, so its false claims are not held against the peer.
             Source::Kept {
-                is_fresh: false,
-                ..
-            }
-        ) {
-            noted.false_claim_at = noted_before.false_claim_at;
+                is_fresh: false, ..
+            } => noted.false_claim_at = noted_before.false_claim_at,
+            Source::Session(_) => {}
         }
 
-        if matches!(source, Source::Kept { is_fresh: true, .. }) {
-            self.recognised(tx, id)?;
-        }
-
-        let mut wanted = self.take_entries(tx, (id, session), &sync, &mut noted)?;
+        let mut needs_request = self.take_entries(tx, id, session, &sync, &mut noted)?;
         let Some(mut relationship) = Relationship::find(tx, id)? else {
             self.sessions.drop_peer(id);
             return Ok(());
         };
-
-        for (through, claim) in claims {
-            if claim == Claim::True && receipt::acknowledge(tx, &relationship, through)? {
-                self.arrived(tx, &relationship, through)?;
-                crate::sharing::ask::welcome(tx, &relationship)?;
-            }
-            let Some(session) = session else { continue };
-
-            let next = log::own(tx, &relationship)?.next;
-            wanted |= self.sessions.acknowledged(session, through, next);
-            // The next entries go over the newest session, whichever one brought this message.
-            if let Some(newest) = self.sessions.of(id).filter(|newest| *newest != session) {
-                wanted |= self.sessions.acknowledged(newest, through, next);
-            }
-        }
+        needs_request |= self.record_acknowledgements(tx, &relationship, session, claims)?;
 
         for head in &sync.heads {
-            self.take_head(tx, &mut relationship, head, session.map(|_| &mut noted))?;
-            if session.is_some_and(|session| self.sessions.get_mut(session).is_none())
-                || !tx.has(&Key::relationship(id))?
-            {
+            let noted = if session.is_some() {
+                Some(&mut noted)
+            } else {
+                None
+            };
+            self.take_head(tx, &mut relationship, head, noted)?;
+
+            let has_session_ended =
+                session.is_some_and(|session| self.sessions.get_mut(session).is_none());
+            if has_session_ended || !tx.has(&Key::relationship(id))? {
                 return Ok(());
             }
         }
-
         if let Some(head) = log::theirs(tx, &relationship)?.head {
             self.sessions.heard(id, head.at, tx.now.running);
-            expiry::confirm(
-                tx,
-                &relationship,
-                head.at,
-                session.and(sync.heads.last()).map(SignedHead::at),
-            )?;
+            let live_head = if session.is_some() {
+                sync.heads.last()
+            } else {
+                None
+            };
+            expiry::confirm(tx, &relationship, head.at, live_head.map(SignedHead::at))?;
         }
 
         noted.save(tx, &relationship, &noted_before);
         // One small entry can write far more than a quota, and must not use up those of the others.
-        let [now, before] =
-            [noted, noted_before].map(|noted| noted.quota.used_bytes.min(QUOTA_BYTES));
-        self.quotas_used_bytes += now.saturating_sub(before);
-        let Some(session) = session else {
-            return Ok(());
-        };
+        let used_before = noted_before.quota.used_bytes.min(QUOTA_BYTES);
+        let used_now = noted.quota.used_bytes.min(QUOTA_BYTES);
+        self.quotas_used_bytes += used_now.saturating_sub(used_before);
 
-        self.dialler.reached(id, tx.now.running);
-        let newest = self.sessions.of(id).unwrap_or(session);
-        if let Some(known) = self.sessions.get_mut(newest) {
-            known.wanted |= wanted;
+        if let Some(session) = session {
+            self.dialler.reached(id, tx.now.running);
+            let newest = self.sessions.of(id).unwrap_or(session);
+            if let Some(state) = self.sessions.get_mut(newest) {
+                state.wanted |= needs_request;
+            }
         }
         Ok(())
+    }
+
+    /// Records how far the peer has our log. Returns whether its session has more to send.
+    fn record_acknowledgements(
+        &mut self,
+        tx: &mut Tx<'_>,
+        relationship: &Relationship,
+        session: Option<SessionRef>,
+        claims: Vec<(u64, Claim)>,
+    ) -> StepResult<bool> {
+        let mut has_more = false;
+        for (through, claim) in claims {
+            if claim == Claim::True && receipt::acknowledge(tx, relationship, through)? {
+                self.arrived(tx, relationship, through)?;
+                crate::sharing::ask::welcome(tx, relationship)?;
+            }
+            let Some(session) = session else { continue };
+
+            let next = log::own(tx, relationship)?.next;
+            has_more |= self.sessions.acknowledged(session, through, next);
+            // The next entries go over the newest session, whichever one brought this message.
+            if let Some(newest) = self.sessions.of(relationship.id)
+                && newest != session
+            {
+                has_more |= self.sessions.acknowledged(newest, through, next);
+            }
+        }
+        Ok(has_more)
     }
 
     /// Verifies and applies a message's entries. Returns whether they call for an answer.
     fn take_entries(
         &mut self,
         tx: &mut Tx<'_>,
-        (id, session): (RelationshipId, Option<SessionRef>),
+        id: RelationshipId,
+        session: Option<SessionRef>,
         sync: &Sync,
         noted: &mut Noted,
     ) -> StepResult<bool> {
-        let mut wanted = false;
+        let mut needs_answer = false;
         let has_quota = self.has_quota(tx, id)?;
         if !has_quota {
             noted.quota = Quota::default();
@@ -151,14 +164,14 @@ impl Live {
         let heavy_before = tx.heavy_bytes();
         for entry in &sync.entries {
             // Everybody waits for this step. The sender resends the rest, since it sees progress.
+            let (rows_written, bytes_before) = tx.written();
             if tx.heavy_bytes() - heavy_before > MESSAGE_HEAVY_BYTES
-                || tx.written().0 > MESSAGE_WRITES_MAX
+                || rows_written > MESSAGE_WRITES_MAX
             {
                 break;
             }
 
             let size = entry.size_bytes() as u64;
-            let written = tx.written().1;
             let quota = if self.quotas_used_bytes < ALL_QUOTAS_BYTES {
                 QUOTA_BYTES
             } else {
@@ -167,8 +180,8 @@ impl Live {
             let fits = noted.quota.used_bytes + size <= quota;
             if has_quota && (!fits || noted.quota.is_exceeded) {
                 noted.quota.is_exceeded = true;
-                if let Some(known) = session.and_then(|session| self.sessions.get_mut(session)) {
-                    known.left_entries = true;
+                if let Some(state) = session.and_then(|session| self.sessions.get_mut(session)) {
+                    state.left_entries = true;
                 }
                 break;
             }
@@ -178,26 +191,26 @@ impl Live {
                 break;
             };
 
-            let their = log::theirs(tx, &relationship)?;
-            if relationship.is_doubted() && their.next > 1 {
-                // They are not acknowledged, so they come again once the peer is believed.
+            let their_log = log::theirs(tx, &relationship)?;
+            if relationship.is_doubted() && their_log.next > 1 {
+                // The entries are not acknowledged, so they are resent once the doubt is over.
                 break;
             }
-            if their.size_bytes > budget::log_max_bytes(tx, &relationship)? {
+            if their_log.size_bytes > budget::log_max_bytes(tx, &relationship)? {
                 tx.note(Note::Reached(Limit::PeerLog, Some(id)));
                 break;
             }
 
             let received = log::receive(tx, &relationship, entry)?;
             // A fork triggers no new request, or the two sides would sync for ever.
-            wanted |= !matches!(received, Received::Fork);
+            needs_answer |= !matches!(received, Received::Fork);
             match received {
                 Received::New(verified) => {
                     admission::admit(tx, &mut relationship, *verified)?;
                     self.read_notes(tx)?;
-                    session
-                        .into_iter()
-                        .for_each(|session| self.sessions.probe_others(session));
+                    if let Some(session) = session {
+                        self.sessions.probe_others(session);
+                    }
                 }
                 Received::Known => {}
                 Received::TooEarly => break,
@@ -209,14 +222,15 @@ impl Live {
 
             if has_quota {
                 // The bytes that we write in response count too.
-                noted.quota.used_bytes += tx.written().1.saturating_sub(written) as u64;
+                let (_, bytes_now) = tx.written();
+                noted.quota.used_bytes += bytes_now.saturating_sub(bytes_before) as u64;
             }
         }
-        Ok(wanted)
+        Ok(needs_answer)
     }
 
-    /// Takes one head. Only that of a session comes with `noted`: it was signed just now, so it
-    /// shows the peer's clock, and that the peer has nothing newer to say.
+    /// Processes one head. Only that of a session comes with `noted`: it was signed just now, so it
+    /// shows the peer's clock, and that the peer has nothing newer to send.
     fn take_head(
         &mut self,
         tx: &mut Tx<'_>,
@@ -243,8 +257,8 @@ impl Live {
             }
             HeadReceived::Fork => self.freeze(tx, relationship, Freeze::Forked)?,
             // A peer that is ahead sends the missing entries once it sees our `have`. A lower head
-            // is late, or from a restored home. A kept one releases no waiting read, since another
-            // market may hold a newer one.
+            // is late, or from a restored home. The head of a kept message releases no waiting
+            // read, since another market may hold a newer one.
             _ => {}
         }
         Ok(())
@@ -306,12 +320,13 @@ impl Live {
             }
         }
 
-        let waits = Key::waiting(relationship.id);
+        let waiting_key = Key::waiting(relationship.id);
         if self.settings.kind == NodeKind::Vendor
             && log::own(tx, relationship)?.next == through + 1
-            && tx.has(&waits)?
+            && tx.has(&waiting_key)?
         {
-            tx.delete(&waits);
+            // The peer has all our entries, so it leaves the list of those to dial.
+            tx.delete(&waiting_key);
         }
         Ok(())
     }
@@ -321,7 +336,7 @@ impl Live {
         &mut self,
         tx: &mut Tx<'_>,
         relationship: &mut Relationship,
-        why: Freeze,
+        reason: Freeze,
     ) -> StepResult<()> {
         if relationship.state == PeerState::Pending {
             self.sessions.drop_peer(relationship.id);
@@ -329,37 +344,34 @@ impl Live {
         }
 
         if relationship.frozen.is_none() {
-            if why == Freeze::Forked && claim::is_open(relationship) {
-                // The copy whose history we kept can't see the fork, and would believe that we
+            if reason == Freeze::Forked && claim::is_open(relationship) {
+                // The copy whose history we stored can't see the fork, and would believe that we
                 // accept its changes.
                 claim::say(tx, relationship, Doubt::Contested)?;
                 self.sessions.ask_all(relationship.id);
             }
-            relationship.freeze(tx, why);
+            relationship.freeze(tx, reason);
             watch_event::of_peer(tx, relationship, "forked");
         }
         Ok(())
     }
 
-    /// Notes that an answer came from an older copy of the peer's home: its head is below what we
-    /// had when we asked.
+    /// Notes if an answer came from an older copy of the peer's home: its head is below what we had
+    /// when we asked.
     pub(super) fn note_older_copy(
         &mut self,
         tx: &mut Tx<'_>,
         session: SessionRef,
-        height: u64,
+        head_sequence: u64,
     ) -> StepResult<()> {
-        let Some(id) = self
-            .sessions
-            .get_mut(session)
-            .filter(|known| height < known.floor)
-            .map(|known| known.relationship)
-        else {
-            return Ok(());
+        let id = match self.sessions.get_mut(session) {
+            Some(state) if head_sequence < state.floor => state.relationship,
+            _ => return Ok(()),
         };
 
-        if let Some(mut relationship) =
-            Relationship::find(tx, id)?.filter(|peer| claim::is_open(peer) && !peer.met_older_copy)
+        if let Some(mut relationship) = Relationship::find(tx, id)?
+            && claim::is_open(&relationship)
+            && !relationship.met_older_copy
         {
             relationship.met_older_copy = true;
             relationship.save(tx);
@@ -368,8 +380,8 @@ impl Live {
         Ok(())
     }
 
-    /// Handles hearing from the newer of two copies after the older one. The older one learns of it
-    /// from our `have`, and the newer one is told here.
+    /// Handles a message from the newer of two copies of the peer's home, after one from the older.
+    /// The older copy learns of the other from our `have`, and the newer one is notified here.
     fn met_both_copies(
         &mut self,
         tx: &mut Tx<'_>,
@@ -377,11 +389,12 @@ impl Live {
     ) -> StepResult<()> {
         relationship.met_older_copy = false;
         relationship.save(tx);
-        let before = log::own(tx, relationship)?.next;
+
+        let next_before = log::own(tx, relationship)?.next;
         if relationship.doubts.paused_until.is_none() {
             claim::rival_seen(tx, relationship)?;
         }
-        if log::own(tx, relationship)?.next > before {
+        if log::own(tx, relationship)?.next > next_before {
             self.sessions.ask_all(relationship.id);
         }
         Ok(())

@@ -3,7 +3,10 @@
 use super::Live;
 use crate::{
     dispatch::admission,
-    model::limits::{SELECTORS_MAX, STEP_MAX_BYTES},
+    model::{
+        id::{GrantId, RelationshipId, Scoped},
+        limits::{SELECTORS_MAX, STEP_MAX_BYTES},
+    },
     peer::{backlog::Backlog, case::Case, relationship::Relationship},
     sharing::{ask_everybody, cell::HeldCell, delivery, feed, field_keys, grant::Grant, systems},
     step::{
@@ -14,10 +17,12 @@ use crate::{
     wire::body::Purged,
 };
 
+/// How many rows one step of a job deletes, which keeps it below a thousand writes.
 const ROWS_PER_STEP: usize = 900;
 
-/// Reseals across tables until the step is full, since most tables are empty in one bucket and each
-/// step costs a commit.
+/// Reseals a bucket's rows, starting in the table with this index, and returns where to go on. It
+/// continues across tables until the step is full, since most tables are empty in one bucket and
+/// each step costs a commit.
 fn reseal_rows(
     tx: &mut Tx<'_>,
     bucket: u8,
@@ -25,15 +30,19 @@ fn reseal_rows(
     mut after: Option<Vec<u8>>,
 ) -> StepResult<ResealStage> {
     const ROWS_AT_ONCE: usize = ROWS_PER_STEP / 4;
-    let mut left = ROWS_AT_ONCE;
-    while let Some(present) = Table::ALL.get(usize::from(table)).copied() {
-        if present.sealing() != Sealing::Raw {
+    let mut rows_left = ROWS_AT_ONCE;
+    while let Some(current) = Table::ALL.get(usize::from(table)).copied() {
+        if current.sealing() != Sealing::Raw {
             let start = after.take().map(Key::from_stored);
-            let rows = tx.scan_raw(&Key::bucket_prefix(present, bucket), start.as_ref(), left)?;
+            let rows = tx.scan_raw(
+                &Key::bucket_prefix(current, bucket),
+                start.as_ref(),
+                rows_left,
+            )?;
             for (row, stored) in &rows {
                 tx.reseal(row, stored)?;
-                left -= 1;
-                if left == 0 || tx.written().1 > STEP_MAX_BYTES {
+                rows_left -= 1;
+                if rows_left == 0 || tx.written_bytes() > STEP_MAX_BYTES {
                     return Ok(ResealStage::Rows {
                         table,
                         after: Some(row.as_bytes().to_vec()),
@@ -48,6 +57,9 @@ fn reseal_rows(
 
 impl Job {
     /// Runs one step of the job stored under `key`, and deletes the job when it is done.
+    ///
+    /// # Errors
+    /// A fault of the store, or the refusal of an entry that the job appends.
     pub fn step(self, tx: &mut Tx<'_>, key: &Key) -> StepResult<()> {
         match self {
             Self::Reread { after } => match Backlog::next(tx, after)? {
@@ -58,13 +70,13 @@ impl Job {
                 None => tx.delete(key),
             },
             Self::Release { after, again } => match systems::release(tx, after)? {
-                None if again => tx.put(
-                    key,
-                    &Self::Release {
+                None if again => {
+                    let second_pass = Self::Release {
                         after: None,
                         again: false,
-                    },
-                ),
+                    };
+                    tx.put(key, &second_pass);
+                }
                 None => tx.delete(key),
                 after => tx.put(key, &Self::Release { after, again }),
             },
@@ -80,7 +92,7 @@ impl Job {
                 }
             }
             Self::Pack { .. } => tx.delete(key),
-            // It needs the sessions, so `Live::job` runs it.
+            // It needs the sessions, so the engine's state runs it.
             Self::GiveAgain { .. } => {}
             Self::DropDue { grant } => {
                 if !delivery::drop_marks(tx, grant, ROWS_PER_STEP)? {
@@ -93,41 +105,8 @@ impl Job {
                 selectors,
                 announce,
             } => {
-                let mut left = ROWS_PER_STEP;
-                for selector in &selectors {
-                    let rows = tx.scan_raw(
-                        &Key::cells_of(relationship.scope(grant), *selector),
-                        None,
-                        left,
-                    )?;
-                    left -= rows.len();
-                    for (row, _) in &rows {
-                        tx.delete(row);
-                    }
-                }
-
-                if left > 0 {
-                    let relationship = Relationship::load(tx, relationship)?;
-                    // The store's old bytes still hold the destroyed keys, in the grant's bucket
-                    // and in the chain values of the peer's log.
-                    Self::reseal(tx, grant.as_bytes()[0])?;
-                    Self::reseal(tx, relationship.id.as_bytes()[0])?;
-                    if announce == Announce::Tell {
-                        // The list is split to fit, because a job whose entry is refused would be
-                        // retried for ever.
-                        for some in selectors.chunks(SELECTORS_MAX) {
-                            let body = Purged::Selectors {
-                                grant,
-                                selectors: some.to_vec(),
-                            };
-                            systems::confirm_purge(tx, &relationship, body)?;
-                        }
-                    } else if let Some(mut row) = Grant::find(tx, relationship.id, grant)? {
-                        systems::mark_purged(tx, &mut row);
-                    }
-
-                    // This purge may have been the last reason to stay connected.
-                    tx.touch(relationship.id);
+                if delete_cells(tx, relationship, grant, &selectors)? {
+                    finish_purge(tx, relationship, grant, &selectors, announce)?;
                     tx.delete(key);
                 }
             }
@@ -137,7 +116,7 @@ impl Job {
                 after,
                 lender,
             } => {
-                let Some((place, epoch)) = below.first().copied() else {
+                let Some((selector, epoch)) = below.first().copied() else {
                     tx.delete(key);
                     if let Some(lender) = lender {
                         feed::moved(tx, lender)?;
@@ -145,81 +124,131 @@ impl Job {
                     return Ok(Self::reseal(tx, grant.as_bytes()[0])?);
                 };
 
-                let start = after.map(Key::from_stored);
-                let rows =
-                    tx.scan_raw(&Key::cells_of(grant, place), start.as_ref(), ROWS_PER_STEP)?;
-                for (row, stored) in &rows {
-                    if HeldCell::read(stored)?.epoch < epoch {
-                        tx.delete(row);
-                    }
-                }
-
-                let after = if rows.len() < ROWS_PER_STEP {
-                    field_keys::destroy_older_keys(tx, grant, place, epoch)?;
+                let after = drop_older_cells(tx, grant, selector, epoch, after)?;
+                if after.is_none() {
                     below.remove(0);
-                    None
-                } else {
-                    rows.last().map(|(row, _)| row.as_bytes().to_vec())
-                };
-                tx.put(
-                    key,
-                    &Self::DropOlder {
-                        grant,
-                        below,
-                        after,
-                        lender,
-                    },
-                );
-            }
-            Self::Reseal {
-                bucket,
-                stage: ResealStage::Waiting,
-                again,
-            } => {
-                let stage = ResealStage::Rows {
-                    table: 0,
-                    after: None,
-                };
-                tx.put(
-                    key,
-                    &Self::Reseal {
-                        bucket,
-                        stage,
-                        again,
-                    },
-                );
-            }
-            Self::Reseal {
-                bucket,
-                stage: ResealStage::Rows { table, after },
-                again,
-            } => {
-                let stage = reseal_rows(tx, bucket, table, after)?;
-                tx.put(
-                    key,
-                    &Self::Reseal {
-                        bucket,
-                        stage,
-                        again,
-                    },
-                );
-            }
-            Self::Reseal {
-                bucket,
-                stage: ResealStage::Finished,
-                again,
-            } => {
-                tx.delete(key);
-                if again {
-                    Self::reseal(tx, bucket)?;
                 }
+                let rest = Self::DropOlder {
+                    grant,
+                    below,
+                    after,
+                    lender,
+                };
+                tx.put(key, &rest);
+            }
+            Self::Reseal {
+                bucket,
+                stage,
+                again,
+            } => {
+                let stage = match stage {
+                    ResealStage::Waiting => ResealStage::Rows {
+                        table: 0,
+                        after: None,
+                    },
+                    ResealStage::Rows { table, after } => reseal_rows(tx, bucket, table, after)?,
+                    ResealStage::Finished => {
+                        tx.delete(key);
+                        if again {
+                            Self::reseal(tx, bucket)?;
+                        }
+                        return Ok(());
+                    }
+                };
+                let rest = Self::Reseal {
+                    bucket,
+                    stage,
+                    again,
+                };
+                tx.put(key, &rest);
             }
         }
         Ok(())
     }
 }
 
+/// Deletes one step's worth of the cells that we hold under these selectors. Returns whether those
+/// were the last.
+fn delete_cells(
+    tx: &mut Tx<'_>,
+    lender: RelationshipId,
+    grant: GrantId,
+    selectors: &[u16],
+) -> StepResult<bool> {
+    let mut rows_left = ROWS_PER_STEP;
+    for selector in selectors {
+        let prefix = Key::cells_of(lender.scope(grant), *selector);
+        let rows = tx.scan_raw(&prefix, None, rows_left)?;
+        rows_left -= rows.len();
+        for (row, _) in &rows {
+            tx.delete(row);
+        }
+    }
+    Ok(rows_left > 0)
+}
+
+/// Ends a purge whose cells are all deleted, and confirms it to the lender if `announce` says so.
+fn finish_purge(
+    tx: &mut Tx<'_>,
+    lender: RelationshipId,
+    grant: GrantId,
+    selectors: &[u16],
+    announce: Announce,
+) -> StepResult<()> {
+    let relationship = Relationship::load(tx, lender)?;
+    // The store's old bytes still hold the destroyed keys, in the grant's bucket and in the chain
+    // values of the peer's log.
+    Job::reseal(tx, grant.as_bytes()[0])?;
+    Job::reseal(tx, relationship.id.as_bytes()[0])?;
+
+    if announce == Announce::Tell {
+        // The list is split to fit, because a job whose entry is refused would be retried for ever.
+        for chunk in selectors.chunks(SELECTORS_MAX) {
+            let body = Purged::Selectors {
+                grant,
+                selectors: chunk.to_vec(),
+            };
+            systems::confirm_purge(tx, &relationship, body)?;
+        }
+    } else if let Some(mut row) = Grant::find(tx, relationship.id, grant)? {
+        systems::mark_purged(tx, &mut row);
+    }
+
+    // This purge may have been the last reason to stay connected.
+    tx.touch(relationship.id);
+    Ok(())
+}
+
+/// Deletes the cells from before `epoch` in one page of a selector's cells. Returns the cursor of
+/// the next page. After the last page, it destroys the keys of those epochs too.
+fn drop_older_cells(
+    tx: &mut Tx<'_>,
+    grant: Scoped<GrantId>,
+    selector: u16,
+    epoch: u32,
+    after: Option<Vec<u8>>,
+) -> StepResult<Option<Vec<u8>>> {
+    let start = after.map(Key::from_stored);
+    let rows = tx.scan_raw(
+        &Key::cells_of(grant, selector),
+        start.as_ref(),
+        ROWS_PER_STEP,
+    )?;
+    for (row, stored) in &rows {
+        if HeldCell::read(stored)?.epoch < epoch {
+            tx.delete(row);
+        }
+    }
+
+    if rows.len() < ROWS_PER_STEP {
+        field_keys::destroy_older_keys(tx, grant, selector, epoch)?;
+        return Ok(None);
+    }
+    Ok(rows.last().map(|(row, _)| row.as_bytes().to_vec()))
+}
+
 impl Live {
+    /// Runs one step of the next background job. The jobs take turns.
     pub(super) fn job(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         if self.next_bucket.is_none() {
             self.next_bucket = Round::of(tx)?

@@ -1,9 +1,9 @@
-//! Leaves kept messages for peers that are away, and takes theirs (`docs/PROTOCOL.md` §27.4).
+//! Posts kept messages for peers that are offline, and receives theirs (`docs/PROTOCOL.md` §27.4).
 //!
-//! A post can't be called back: a market may hand out any that it has ever seen, at any time. So
-//! what a post carries counts as handed over in the step that writes it. A post that comes in is a
-//! `Sync` like any other, which is safe to repeat. It only never counts as a sign that the peer is
-//! there now.
+//! A post can't be withdrawn: a market may deliver any that it has ever seen, at any time. So what
+//! a post carries counts as delivered in the step that writes it. A received post is a `Sync` like
+//! any other, which is safe to repeat, except that it never counts as a sign that the peer is
+//! online now.
 
 use std::time::Duration;
 
@@ -14,7 +14,7 @@ use crate::{
     dispatch::capability_entries,
     exchanges::{rekey, wishes},
     link::{
-        keeper::{Flight, REST},
+        keeper::{Flight, PostOutcome, REST},
         outgoing::{self, Budget},
     },
     model::{
@@ -44,40 +44,50 @@ use crate::{
     },
 };
 
-/// The longest time between two looks at a peer for which something waits. The monotonic clock
-/// stops during sleep.
+/// The longest time between two checks of a peer for which something is pending. The monotonic
+/// clock stops during sleep.
 const LOOK_WITHIN: Duration = Duration::from_secs(3_600);
 /// How often uses are reported without a session, so that frequent reads do not fill the post.
 const REPORT_EVERY: Duration = Duration::from_secs(3_600);
-/// After so many failed posts an answer is no longer owed. The peer may have closed its boxes for
-/// good.
+/// After so many failed posts an answer is no longer owed. The peer may have closed its mailboxes
+/// for good.
 const ANSWERS_TRIED: u32 = 10;
 
+/// A kept message that is ready to be sealed.
+struct Draft {
+    kept: Kept,
+    /// Identifies its contents, so that the same are not posted twice.
+    digest: Hash,
+    /// How far it carries our log.
+    through: u64,
+}
+
 impl Live {
-    /// Has a peer that we can post to looked at soon.
+    /// Schedules a check of whether a peer needs a post, if it has mailboxes that we can post to.
     pub(super) fn plan_post(&mut self, tx: &Tx<'_>, relationship: &Relationship) {
         if relationship.boxes.is_shared() {
             self.keeper.plan(relationship.id, tx.now.running);
         }
     }
 
-    /// Replaces a peer's post at once, because something was taken back.
+    /// Replaces a peer's post at once, because something was revoked or removed.
     pub(super) fn replace_post(&mut self, tx: &Tx<'_>, relationship: &Relationship) {
         if relationship.boxes.is_shared() {
             self.keeper.hurry(relationship.id, tx.now.running);
         }
     }
 
-    /// Whether a post may help a command's entries past what hinders them.
-    pub(super) fn posting(relationship: &Relationship, because: Hindrance) -> Posting {
-        if because == Hindrance::Offline && relationship.boxes.is_shared() {
+    /// The stage at which a reply starts to wait for a post. A post helps only if the peer is
+    /// offline and has mailboxes.
+    pub(super) fn posting(relationship: &Relationship, hindrance: Hindrance) -> Posting {
+        if hindrance == Hindrance::Offline && relationship.boxes.is_shared() {
             Posting::Awaited
         } else {
             Posting::No
         }
     }
 
-    /// Answers the commands whose post is not written at once.
+    /// Stops replies from waiting for posts that will not be written at once.
     pub(super) fn wait_for_posts(&mut self, tx: &mut Tx<'_>) {
         for id in self.waits.awaiting_posts() {
             if !self.keeper.is_due(id, tx.now.running) {
@@ -86,34 +96,31 @@ impl Live {
         }
     }
 
-    /// Looks at one peer whose time has come.
+    /// Checks whether the next peer that is due needs a post, and writes it.
     pub(super) fn keep(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         let Some((id, failures)) = self.keeper.take_due(tx.now.running) else {
             return Ok(());
         };
 
-        let mut is_whole = false;
-        // A peer whose laptop was closed seems connected until a request times out, and by then we
-        // may be gone too.
+        let mut is_complete = false;
         match self.sessions.waits_since(id) {
+            // A peer whose laptop was closed seems connected until a request times out, and by then
+            // we may be offline too. So it gets a post if it does not answer soon.
             Some(since) if tx.now.running < since + REST => self.keeper.plan(id, since + REST),
             None if self.sessions.is_live(id) => {}
-            _ => is_whole = self.post_if_due(tx, id, failures)?,
+            _ => is_complete = self.post_if_due(tx, id, failures)?,
         }
 
-        self.waits.advance(
-            tx,
-            id,
-            Posting::Awaited,
-            if is_whole {
-                Posting::UnderWay
-            } else {
-                Posting::No
-            },
-        );
+        let stage = if is_complete {
+            Posting::UnderWay
+        } else {
+            Posting::No
+        };
+        self.waits.advance(tx, id, Posting::Awaited, stage);
         Ok(())
     }
 
+    /// Posts a kept message to a peer if one is due, and otherwise schedules the next check.
     /// Returns whether it made a post that carries all that the peer lacks.
     fn post_if_due(
         &mut self,
@@ -127,64 +134,87 @@ impl Live {
 
         self.gather(tx, id)?;
         let relationship = Relationship::load(tx, id)?;
-        let row = Postings::of(tx, id)?;
-        let own = log::own(tx, &relationship)?;
-        let first = own.acknowledged.min(row.went_back_to.unwrap_or(u64::MAX)) + 1;
+        let postings = Postings::of(tx, id)?;
+        let own_log = log::own(tx, &relationship)?;
+        let first = own_log
+            .acknowledged
+            .min(postings.went_back_to.unwrap_or(u64::MAX))
+            + 1;
         let budget = Budget {
             bytes: KEPT_MAX_BYTES,
             takes_one: true,
         };
         let entries = outgoing::entries(tx, &relationship, first, budget)?;
-        let mut given = Grant::open_with(tx, id)?;
-        given.retain(|grant| grant.is_lending(tx.wall()));
-        let has_all = first + entries.len() as u64 == own.next;
-        let mut is_whole = has_all;
+        let through = first + entries.len() as u64 - 1;
+
+        let mut grants = Grant::open_with(tx, id)?;
+        grants.retain(|grant| grant.is_lending(tx.wall()));
+        let mut is_complete = through + 1 == own_log.next;
         let mut has_head = true;
-        for grant in &given {
-            is_whole &= !delivery::is_due(tx, grant)?;
+        for grant in &grants {
+            is_complete &= !delivery::is_due(tx, grant)?;
             // A head would let the peer go on reading what was removed.
             has_head &= !relationship.gets_values() || !delivery::has_due_removal(tx, grant)?;
         }
 
-        given.retain(|grant| {
-            has_head && relationship.state == PeerState::Paired && grant.lease().is_some()
-        });
+        // Only the grants whose lease this post renews matter from here on.
+        let renews_leases = has_head && relationship.state == PeerState::Paired;
+        grants.retain(|grant| renews_leases && grant.lease().is_some());
+        let shortest_lease = grants.iter().filter_map(Grant::lease).min();
         let digest = digest(&relationship, &entries, has_head);
-        let lease = given.iter().filter_map(Grant::lease).min();
-        let through = first + entries.len() as u64 - 1;
-        let due_in = row.due_in(tx.wall(), own.is_ahead().then_some(digest), lease);
+        let due_in = postings.due_in(
+            tx.wall(),
+            own_log.is_ahead().then_some(digest),
+            shortest_lease,
+        );
         if due_in != Some(Duration::ZERO) {
-            let has_uses =
-                relationship.state == PeerState::Paired && tx.has_any(&Key::uses_of(id))?;
-            if let Some(wait) = due_in.or(has_uses.then_some(LOOK_WITHIN)) {
-                self.keeper.plan(id, tx.now.running + wait.min(LOOK_WITHIN));
-            }
+            self.schedule_next_check(tx, &relationship, due_in)?;
             return Ok(false);
         }
 
         delivery::leaves(tx, &relationship)?;
-        for mut grant in given {
+        for mut grant in grants {
             grant.posted_at = grant.posted_at.max(Some(tx.wall()));
             grant.save(tx);
         }
 
         let mut sync = outgoing::sync(tx, &relationship, entries)?;
-        sync.heads.retain(|_| has_head);
-        self.post(
-            tx,
-            &relationship,
-            &key,
-            Kept {
-                at: tx.wall(),
-                sync,
-            },
-            (digest, through),
-            failures,
-        )?;
-        Ok(is_whole)
+        if !has_head {
+            sync.heads.clear();
+        }
+        let kept = Kept {
+            at: tx.wall(),
+            sync,
+        };
+        let draft = Draft {
+            kept,
+            digest,
+            through,
+        };
+        self.post(tx, &relationship, &key, draft, failures)?;
+        Ok(is_complete)
     }
 
-    /// Appends what a session would send at its beginning, as far as a post has room.
+    /// Schedules the next check of a peer that needs no post now, if it will need one or has uses
+    /// to be reported.
+    fn schedule_next_check(
+        &mut self,
+        tx: &Tx<'_>,
+        peer: &Relationship,
+        due_in: Option<Duration>,
+    ) -> StoreResult<()> {
+        let has_uses = peer.state == PeerState::Paired && tx.has_any(&Key::uses_of(peer.id))?;
+        let wait = match due_in {
+            Some(wait) => wait.min(LOOK_WITHIN),
+            None if has_uses => LOOK_WITHIN,
+            None => return Ok(()),
+        };
+        self.keeper.plan(peer.id, tx.now.running + wait);
+        Ok(())
+    }
+
+    /// Appends the entries that a session would send at its beginning, as far as they fit into a
+    /// post.
     fn gather(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
         let relationship = Relationship::load(tx, id)?;
         for mut grant in delivery::due_to(tx, id)? {
@@ -196,14 +226,14 @@ impl Live {
             return Ok(());
         }
 
-        let before = log::own(tx, &relationship)?.next;
+        let next_before = log::own(tx, &relationship)?.next;
         let reported_at = Postings::of(tx, id)?.reported_at;
         let now = tx.wall();
         if relationship.state == PeerState::Paired
             && (now < reported_at || now.since(reported_at) >= REPORT_EVERY)
         {
             usage::report(tx, &relationship)?;
-            if log::own(tx, &relationship)?.next > before {
+            if log::own(tx, &relationship)?.next > next_before {
                 Postings::change(tx, id, |row| row.reported_at = now)?;
             }
         }
@@ -216,24 +246,28 @@ impl Live {
         self.tell_profile(tx, Relationship::load(tx, id)?)
     }
 
+    /// Seals a kept message, and posts it to the peer's mailboxes. `failures` counts the posts that
+    /// failed before it.
     fn post(
         &mut self,
         tx: &mut Tx<'_>,
         relationship: &Relationship,
         key: &SecretKey,
-        kept: Kept,
-        (digest, through): (Hash, u64),
+        draft: Draft,
         failures: u32,
     ) -> StoreResult<()> {
-        let own = log::own(tx, relationship)?;
-        let their = log::theirs(tx, relationship)?;
-        let tag = relationship.tag;
-        let writer = relationship.side.role();
+        let Draft {
+            kept,
+            digest,
+            through,
+        } = draft;
+        let own_log = log::own(tx, relationship)?;
+        let their_log = log::theirs(tx, relationship)?;
         let binding = Binding {
-            tag,
-            writer,
-            writers_log: own.log,
-            readers_log: their.log,
+            tag: relationship.tag,
+            writer: relationship.side.role(),
+            writers_log: own_log.log,
+            readers_log: their_log.log,
         };
         let post = kept.seal(key, &binding, slot(&relationship.box_seed()), tx.rng);
         let outbound_id = self.outbound_id();
@@ -242,9 +276,9 @@ impl Live {
             peer: relationship.id,
             digest,
             at: kept.at,
-            log: own.log,
+            log: own_log.log,
             through,
-            acknowledges: their.last,
+            acknowledges: their_log.last,
             size_bytes: post.len(),
         };
 
@@ -263,38 +297,27 @@ impl Live {
         &mut self,
         tx: &mut Tx<'_>,
         outbound_id: OutboundId,
-        is_stored: bool,
+        outcome: PostOutcome,
     ) -> StepResult<()> {
-        let Some((flight, failures)) = self.keeper.ended(outbound_id, is_stored, tx.now.running)
+        let Some((flight, failures)) = self.keeper.ended(outbound_id, outcome, tx.now.running)
         else {
             return Ok(());
         };
-
-        self.waits.advance(
-            tx,
-            flight.peer,
-            Posting::UnderWay,
-            if is_stored {
-                Posting::Stored
-            } else {
-                Posting::Refused
-            },
-        );
+        self.waits
+            .advance(tx, flight.peer, Posting::UnderWay, outcome.into());
 
         let Some(mut relationship) = Relationship::find(tx, flight.peer)? else {
             return Ok(());
         };
 
-        // A restore may have ended the log that the post was of.
-        let is_current = flight.log == log::own(tx, &relationship)?.log;
+        // A restore may have ended the log that the post carried.
+        let is_current_log = flight.log == log::own(tx, &relationship)?.log;
+        let through = if is_current_log { flight.through } else { 0 };
+        let is_stored = outcome == PostOutcome::Stored;
         let is_answered = is_stored && log::theirs(tx, &relationship)?.last == flight.acknowledges;
         Postings::change(tx, flight.peer, |row| {
             if is_stored {
-                row.stored(
-                    flight.digest,
-                    flight.at,
-                    if is_current { flight.through } else { 0 },
-                );
+                row.stored(flight.digest, flight.at, through);
             }
             if is_answered || failures >= ANSWERS_TRIED {
                 row.owes = Owed::Nothing;
@@ -303,8 +326,8 @@ impl Live {
         Ok(boxes::tend(tx, &mut relationship)?)
     }
 
-    /// Takes a post that lay in a peer's box. Anybody may have put it there, so one that does not
-    /// open is dropped.
+    /// Receives a post from the mailbox that we have for a peer. Anybody may have put it there, so
+    /// one that does not open is dropped.
     pub(super) fn collected(
         &mut self,
         tx: &mut Tx<'_>,
@@ -326,10 +349,9 @@ impl Live {
             Postings::of(tx, id)?.heard_at < at && at <= tx.wall().after(CLOCK_AHEAD_MAX);
         let has_entries = !sync.entries.is_empty();
         let have = sync.have.first().map(|have| have.sequence);
-        let before = (
-            log::own(tx, &relationship)?.acknowledged,
-            log::theirs(tx, &relationship)?.next,
-        );
+        let acknowledged_before = log::own(tx, &relationship)?.acknowledged;
+        let next_before = log::theirs(tx, &relationship)?.next;
+
         rekey::proved(tx, &mut relationship, generation)?;
         self.sync(tx, Source::Kept { peer: id, is_fresh }, sync)?;
         let Some(mut relationship) = Relationship::find(tx, id)? else {
@@ -338,13 +360,15 @@ impl Live {
 
         let acknowledged = log::own(tx, &relationship)?.acknowledged;
         let next = log::theirs(tx, &relationship)?.next;
-        if !is_fresh && (acknowledged, next) == before {
+        if !is_fresh && acknowledged == acknowledged_before && next == next_before {
             return Ok(());
         }
+
+        let has_new_entries = next > next_before;
         if is_fresh {
             heard_from(tx, &mut relationship, at)?;
         }
-        if next > before.1 {
+        if has_new_entries {
             wishes::heard_from(tx, id)?;
         }
 
@@ -353,7 +377,7 @@ impl Live {
                 self.sessions.want(session);
                 Owed::Nothing
             }
-            None if next > before.1 => Owed::Answer,
+            None if has_new_entries => Owed::Answer,
             None if has_entries && is_fresh => Owed::Reminder,
             None => Owed::Nothing,
         };
@@ -363,7 +387,7 @@ impl Live {
             if is_fresh {
                 row.heard_at = at;
                 row.went_back_to = have.filter(|have| *have < acknowledged);
-            } else if acknowledged > before.0 {
+            } else if acknowledged > acknowledged_before {
                 row.went_back_to = None;
             }
         })?;
@@ -380,8 +404,9 @@ fn key_to_post(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Option<SecretKey>
         return Ok(None);
     };
 
-    let reads = capabilities::peer_reads(tx, id, (Kept::KIND, 1), &Extras::default())?;
-    if !reads || peer.state == PeerState::Pending || incarnation::waits(tx, &peer)? {
+    let reads_kept_messages =
+        capabilities::peer_reads(tx, id, (Kept::KIND, 1), &Extras::default())?;
+    if !reads_kept_messages || peer.state == PeerState::Pending || incarnation::waits(tx, &peer)? {
         return Ok(None);
     }
 
@@ -404,31 +429,31 @@ fn incoming_binding(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Binding> {
     })
 }
 
-/// Whether so little waits for the peer that more may be cut, and a revocation still fits behind
-/// it.
+/// Whether so few entries are unacknowledged that more may be appended, and a revocation still fits
+/// into the post after them.
 fn has_room(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
     let own = log::own(tx, relationship)?;
-    let waiting = own.acknowledged + 1..own.next;
-    let mut bytes = 0;
-    if waiting.end - waiting.start >= KEPT_AHEAD_MAX {
+    let unacknowledged = own.acknowledged + 1..own.next;
+    if unacknowledged.end - unacknowledged.start >= KEPT_AHEAD_MAX {
         return Ok(false);
     }
 
-    for sequence in waiting {
+    let mut bytes = 0;
+    for sequence in unacknowledged {
         let entry = log::wire_entry(tx, relationship.id.scope(own.log), sequence)?;
         bytes += entry.map_or(0, |entry| entry.size_bytes());
     }
     Ok(bytes < KEPT_AHEAD_MAX_BYTES)
 }
 
-/// What tells one post from another, apart from its time and its `have`.
+/// A hash that tells one post from another, apart from its time and its `have`.
 fn digest(relationship: &Relationship, entries: &[WireEntry], has_head: bool) -> Hash {
-    let names: Vec<u8> = relationship
+    let mailbox_names: Vec<u8> = relationship
         .boxes
         .shared()
         .flat_map(|(_, name)| name.0)
         .collect();
-    let mut parts: Vec<&[u8]> = vec![&names, if has_head { b"1" } else { b"0" }];
+    let mut parts: Vec<&[u8]> = vec![&mailbox_names, if has_head { b"1" } else { b"0" }];
     for entry in entries {
         parts.extend([
             entry.signature.as_slice(),

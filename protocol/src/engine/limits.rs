@@ -20,8 +20,8 @@ use crate::{
 const REPORTED_FOR: Duration = Duration::from_secs(86_400);
 
 impl Live {
-    /// Whether a session with this peer may go on over this link. If not, the two use kept
-    /// messages, which carry revocations whatever has been spent.
+    /// Whether a session with this peer may go on over this link. If not, it notes that the limit
+    /// was reached, and the two use kept messages, which carry revocations whatever has been spent.
     pub(super) fn has_share(&self, tx: &mut Tx<'_>, link: Link, peer: RelationshipId) -> bool {
         let has_share =
             !link.is_through_market() || self.frame_shares.free_at(peer) <= tx.now.running;
@@ -31,13 +31,14 @@ impl Live {
         has_share
     }
 
+    /// The limits that were reached within the last day.
     pub(super) fn limits_reached(&self, tx: &Tx<'_>) -> StoreResult<Vec<ReachedView>> {
         let mut views = Vec::new();
-        for (&limit, &(at, peer)) in self
-            .reached
-            .iter()
-            .filter(|(_, (at, _))| tx.wall().since(*at) < REPORTED_FOR)
-        {
+        for (&limit, &(at, peer)) in &self.reached {
+            if tx.wall().since(at) >= REPORTED_FOR {
+                continue;
+            }
+
             let peer = Relationship::find_optional(tx, peer)?;
             views.push(ReachedView {
                 limit,

@@ -9,6 +9,7 @@ use std::time::Duration;
 use super::{Live, boxes};
 use crate::{
     dispatch::cases::wants_contact,
+    link::dialler::DialProblem,
     model::{
         address::any_is_open_to_all,
         codec::Coded,
@@ -37,6 +38,8 @@ const DISOWNED_AFTER: Duration = Duration::from_secs(7 * 86_400);
 const DISOWNED_CALLS: u32 = 500;
 
 impl Live {
+    /// Registers a new link. If we dialled it, `outbound_id` names the dial, and its handshake or
+    /// pairing begins.
     pub(super) fn link_up(
         &mut self,
         tx: &mut Tx<'_>,
@@ -60,12 +63,13 @@ impl Live {
                 self.hello(tx, &relationship, link)?;
             }
         } else if let Some(id) = self.pairings.take_outbound(outbound_id) {
-            let work = self.pairings.dialled(tx, id, link)?;
-            self.pairing_work(tx, id, work);
+            let next_request = self.pairings.dialled(tx, id, link)?;
+            self.pairing_work(tx, id, next_request);
         }
         Ok(())
     }
 
+    /// Starts a handshake with a peer over a link, with the keys whose turn it is.
     pub(super) fn hello(
         &mut self,
         tx: &mut Tx<'_>,
@@ -74,12 +78,13 @@ impl Live {
     ) -> StoreResult<()> {
         // A peer that refuses us may have been restored and know only the pairing's keys. Every
         // second hello uses those.
-        let refused = self.dialler.failed_hellos(relationship.id) % 2 == 1;
-        let keys = restore::keys_to_ask(tx, relationship, refused)?;
+        let use_restore_keys = self.dialler.failed_hellos(relationship.id) % 2 == 1;
+        let keys = restore::keys_to_ask(tx, relationship, use_restore_keys)?;
         self.greet(tx, relationship, &keys, link);
         Ok(())
     }
 
+    /// Starts a handshake with these keys. Returns the id of the request, if one could be made.
     pub(super) fn greet(
         &mut self,
         tx: &mut Tx<'_>,
@@ -112,16 +117,20 @@ impl Live {
         link: Link,
         id: RelationshipId,
     ) -> StoreResult<bool> {
-        Ok(self.box_admits(tx, link, id)?.unwrap_or_else(|| {
-            self.settings.kind == NodeKind::Vendor && !link.is_through_market()
-                || self
-                    .dialled
-                    .get(&link)
-                    .is_none_or(|greeted| greeted.contains(&id))
-                || self.pairings.began_over(link, id)
-        }))
+        if let Some(is_admitted) = self.box_admits(tx, link, id)? {
+            return Ok(is_admitted);
+        }
+
+        let is_direct_to_company =
+            self.settings.kind == NodeKind::Vendor && !link.is_through_market();
+        let is_dialled_for_others = self
+            .dialled
+            .get(&link)
+            .is_some_and(|greeted| !greeted.contains(&id));
+        Ok(is_direct_to_company || !is_dialled_for_others || self.pairings.began_over(link, id))
     }
 
+    /// Forgets a closed link, and ends all that was using it.
     pub(super) fn link_down(&mut self, tx: &mut Tx<'_>, link: Link) -> StepResult<()> {
         self.links.remove(&link);
         self.protected.remove(&link);
@@ -129,6 +138,7 @@ impl Live {
         self.boxed.remove(&link);
         self.pairings.link_down(link);
         self.recalling.link_down(link);
+
         for id in self.sessions.link_down(link) {
             self.dialler.lost(id, tx.now.running, tx.rng);
             self.unreached(tx, id)?;
@@ -157,44 +167,62 @@ impl Live {
 
         self.unreached(tx, id)?;
         self.let_go(tx, link, Some(id));
-        if self.dialler.refused_for(id, tx.now.running) >= DISOWNED_AFTER
-            && self.dialler.refusals(id) >= DISOWNED_CALLS
-            && let Some(relationship) = Relationship::find(tx, id)?
-            // At a private address, whoever refuses us may be a stranger, while the peer waits
-            // behind a silent market.
-            && (relationship.boxes.theirs.is_empty() || any_is_open_to_all(&relationship.their_profile.addresses))
-            // Of a company's shards, all but one refuse us.
-            && !domain::shards(tx, id)?.are_listed()
-            && (relationship.is_unheard(tx.wall()) || relationship.may_stand_alone(tx)?)
-        {
-            // The peer's user never confirmed the pairing or cancelled it, and its node forgot us.
+        if let Some(relationship) = self.find_if_peer_forgot_us(tx, id)? {
             relationship.erase(tx)?;
         }
         self.release_reads_of(tx, id)
     }
 
+    /// Returns a new relationship whose peer has refused us for so long that its user must have
+    /// cancelled the pairing, or never confirmed it.
+    fn find_if_peer_forgot_us(
+        &self,
+        tx: &Tx<'_>,
+        id: RelationshipId,
+    ) -> StoreResult<Option<Relationship>> {
+        if self.dialler.refused_for(id, tx.now.running) < DISOWNED_AFTER
+            || self.dialler.refusals(id) < DISOWNED_CALLS
+        {
+            return Ok(None);
+        }
+        let Some(peer) = Relationship::find(tx, id)? else {
+            return Ok(None);
+        };
+
+        // At a private address, whoever refuses us may be a stranger, while the peer waits behind a
+        // silent market.
+        if !peer.boxes.theirs.is_empty() && !any_is_open_to_all(&peer.their_profile.addresses) {
+            return Ok(None);
+        }
+        // Of a company's shards, all but one refuse us.
+        if domain::shards(tx, id)?.are_listed() {
+            return Ok(None);
+        }
+
+        let may_be_unconfirmed = peer.is_unheard(tx.wall()) || peer.may_stand_alone(tx)?;
+        Ok(may_be_unconfirmed.then_some(peer))
+    }
+
     /// Records a refused hello. Where a company has shards, that says nothing about the one that
     /// knows us.
     pub(super) fn refused(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StoreResult<()> {
-        let why = if domain::shards(tx, id)?.are_listed() {
-            "peer-unreachable"
+        let problem = if domain::shards(tx, id)?.are_listed() {
+            DialProblem::Unreachable
         } else {
-            "peer-refused"
+            DialProblem::Refused
         };
-        self.dialler.refused(id, why, tx.now, tx.rng);
+        self.dialler.refused(id, problem, tx.now, tx.rng);
         Ok(())
     }
 
     /// Ends a session that the peer does not know or answers wrongly, and its link. The dialler
     /// then reconnects.
     pub(super) fn drop_session(&mut self, tx: &mut Tx<'_>, session: SessionRef) {
-        let Some((link, id)) = self
-            .sessions
-            .get_mut(session)
-            .map(|session| (session.link, session.relationship))
-        else {
+        let Some(state) = self.sessions.get_mut(session) else {
             return;
         };
+        let link = state.link;
+        let id = state.relationship;
 
         let newer = self.sessions.of(id).filter(|newest| *newest != session);
         self.sessions.remove(session);
@@ -207,7 +235,8 @@ impl Live {
         }
     }
 
-    /// Tells the other side that the pairing is over. The link stays open until that request ends.
+    /// Notifies the other side that the pairing is over. The link stays open until that request
+    /// ends.
     pub(super) fn decline_pairing(&mut self, tx: &mut Tx<'_>, link: Link, request: &PairRequest) {
         let outbound_id = self.outbound_id();
         self.declines.insert(outbound_id, link);
@@ -222,11 +251,11 @@ impl Live {
 
     /// Ends the outbound request if it declined a pairing, and returns whether it did.
     pub(super) fn take_decline(&mut self, tx: &mut Tx<'_>, outbound_id: OutboundId) -> bool {
-        let link = self.declines.remove(&outbound_id);
-        if let Some(link) = link {
-            self.let_go(tx, link, None);
-        }
-        link.is_some()
+        let Some(link) = self.declines.remove(&outbound_id) else {
+            return false;
+        };
+        self.let_go(tx, link, None);
+        true
     }
 
     /// Closes the links of ended sessions and pairings, and marks their peers offline.
@@ -243,48 +272,50 @@ impl Live {
         Ok(())
     }
 
+    /// Handles the end of a peer's last session, and plans how to reach it from now on.
     fn offline(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
         self.waits.gone(tx, id);
         self.dialler.lost(id, tx.now.running, tx.rng);
-        if let Some(mut relationship) = Relationship::find(tx, id)? {
-            boxes::tend(tx, &mut relationship)?;
-            if relationship.boxes.is_shared() {
-                self.keeper.lost(id, tx.now.running);
-            }
+        let Some(mut relationship) = Relationship::find(tx, id)? else {
+            return Ok(());
+        };
 
-            let own = log::own(tx, &relationship)?;
-            let lacks_entries = own.is_ahead();
-            self.dialler.follow_dismissal(id, !lacks_entries);
-            if lacks_entries && relationship.can_be_dialled() {
-                // The peer still lacks entries, and may not know our present address.
-                self.dialler.want(id, tx.now.running);
-                self.wait_for(tx, &relationship)?;
-            }
-            if !wants_contact(tx, &relationship)? {
-                self.dialler.forget(id);
-            }
-
-            log::heard(tx, &relationship)?;
-            watch_event::of_peer(tx, &relationship, "peer_offline");
+        boxes::tend(tx, &mut relationship)?;
+        if relationship.boxes.is_shared() {
+            self.keeper.lost(id, tx.now.running);
         }
+
+        let lacks_entries = log::own(tx, &relationship)?.is_ahead();
+        self.dialler.follow_dismissal(id, !lacks_entries);
+        if lacks_entries && relationship.can_be_dialled() {
+            // The peer still lacks entries, and may not know our present address.
+            self.dialler.want(id, tx.now.running);
+            self.wait_for(tx, &relationship)?;
+        }
+        if !wants_contact(tx, &relationship)? {
+            self.dialler.forget(id);
+        }
+
+        log::heard(tx, &relationship)?;
+        watch_event::of_peer(tx, &relationship, "peer_offline");
         Ok(())
     }
 
     /// Disconnects from the peer of an ended relationship once both logs are in sync, so that it no
     /// longer sees when and where we are online.
     pub(super) fn part(&mut self, tx: &Tx<'_>, session: SessionRef) -> StepResult<()> {
-        let Some(known) = self.sessions.get_mut(session) else {
+        let Some(state) = self.sessions.get_mut(session) else {
             return Ok(());
         };
-        let id = known.relationship;
-        let is_quiet = !known.wanted && !known.resuming;
+        let id = state.relationship;
+        let is_quiet = !state.wanted && !state.resuming;
         if is_quiet && self.sessions.of(id) == Some(session) && is_over(tx, id)? {
             self.sessions.drop_peer(id);
         }
         Ok(())
     }
 
-    /// Remembers the links that a step has told the network to keep.
+    /// Remembers the links that a step has asked the network to keep open.
     pub(super) fn note_protected(&mut self, effects: &[Effect]) {
         for effect in effects {
             if let Effect::Protect { link } = effect
@@ -295,9 +326,9 @@ impl Live {
         }
     }
 
-    /// Closes a link unless something other than the relationship `but` uses it.
-    pub(super) fn let_go(&mut self, tx: &mut Tx<'_>, link: Link, but: Option<RelationshipId>) {
-        let is_used = self.sessions.is_used(link, but)
+    /// Closes a link unless something other than the relationship `except` uses it.
+    pub(super) fn let_go(&mut self, tx: &mut Tx<'_>, link: Link, except: Option<RelationshipId>) {
+        let is_used = self.sessions.is_used(link, except)
             || self.pairings.uses_link(link)
             || self.recalling.uses_link(link)
             || self.declines.values().any(|other| *other == link);

@@ -1,4 +1,4 @@
-//! Finds a peer that has moved (docs/PROTOCOL.md §7.4).
+//! Finds a peer that has moved (`docs/PROTOCOL.md` §7.4).
 //!
 //! The new addresses come from an invitation that our user attributes to the peer, or from the file
 //! at its domain. No pairing takes place. We send a hello as in any other dial, so the inviter sees
@@ -22,7 +22,7 @@ use crate::{
     peer::{domain, log, pairing::invitation::read_invitation, relationship::Relationship},
     step::{
         command::{self, Command, PeerState, Ticket},
-        effect::Effect,
+        effect::{Effect, SessionRef},
         tx::{StepResult, Tx},
     },
     wire::session::SessionAnswer,
@@ -32,6 +32,7 @@ const SEARCHES_MAX: usize = 8;
 /// A hello that fails sooner than this counts as refused, and a later failure as no answer.
 const REFUSED_WITHIN: Duration = Duration::from_secs(10);
 
+/// A `Moved` command that waits for the peer to answer at its new addresses.
 pub(super) struct Search {
     ticket: Ticket,
     peer: RelationshipId,
@@ -44,12 +45,13 @@ pub(super) struct Search {
     /// The hosts and ports that are dialled alone once a hello was refused, since they may lead to
     /// different shards.
     alone: Vec<Vec<String>>,
+    /// Whether any node has refused a hello of this search.
     was_refused: bool,
 }
 
 impl Live {
-    /// Dials an invitation's ways for a known peer. The invitation's secret is not used, so it may
-    /// have expired.
+    /// Dials an invitation's addresses and mailboxes in search of a known peer. The invitation's
+    /// secret is not used, so it may have expired.
     pub(super) fn search(
         &mut self,
         tx: &mut Tx<'_>,
@@ -83,24 +85,26 @@ impl Live {
 
         let outbound_id = self.outbound_id();
         boxes::dial_inviter(tx, outbound_id, addresses.clone(), &scanned)?;
-        let alone = Some(by_place(&addresses))
-            .filter(|places| places.len() > 1)
-            .unwrap_or_default();
-        let peer = relationship.id;
+
+        let mut endpoints = by_place(&addresses);
+        if endpoints.len() == 1 {
+            endpoints.clear();
+        }
         let search = Search {
             ticket,
-            peer,
+            peer: relationship.id,
             addresses,
             markets,
             greeted: None,
             is_second: false,
-            alone,
+            alone: endpoints,
             was_refused: false,
         };
         self.searches.insert(outbound_id, search);
         Ok(())
     }
 
+    /// Sends a search's hello over the link that its dial has opened.
     pub(super) fn search_connected(
         &mut self,
         tx: &mut Tx<'_>,
@@ -108,14 +112,15 @@ impl Live {
         dial: OutboundId,
     ) -> StepResult<()> {
         self.link_up(tx, link, Some(dial))?;
-        self.searches
-            .remove(&dial)
-            .map_or(Ok(()), |search| self.search_greets(tx, search, link))
+        match self.searches.remove(&dial) {
+            Some(search) => self.search_greets(tx, search, link),
+            None => Ok(()),
+        }
     }
 
     fn search_greets(&mut self, tx: &mut Tx<'_>, search: Search, link: Link) -> StepResult<()> {
         let Some(relationship) = Relationship::find(tx, search.peer)? else {
-            return self.give_up(tx, search, false);
+            return self.give_up(tx, search);
         };
 
         let keys = restore::keys_to_ask(tx, &relationship, search.is_second)?;
@@ -123,10 +128,10 @@ impl Live {
             greeted: Some((link, tx.now.running)),
             ..search
         };
-        match self.greet(tx, &relationship, &keys, link) {
-            Some(outbound_id) => drop(self.searches.insert(outbound_id, search)),
-            None => self.give_up(tx, search, false)?,
-        }
+        let Some(outbound_id) = self.greet(tx, &relationship, &keys, link) else {
+            return self.give_up(tx, search);
+        };
+        self.searches.insert(outbound_id, search);
         Ok(())
     }
 
@@ -138,74 +143,81 @@ impl Live {
         outbound_id: OutboundId,
         answer: Option<&[u8]>,
     ) -> StepResult<()> {
-        let Some(search) = self.searches.remove(&outbound_id) else {
+        let Some(mut search) = self.searches.remove(&outbound_id) else {
             return Ok(());
         };
         let Some(hello) = self.sessions.take_hello(outbound_id) else {
-            return self.give_up(tx, search, false);
+            return self.give_up(tx, search);
         };
-        let Some((link, at)) = search.greeted else {
-            return self.give_up(tx, search, false);
+        let Some((link, sent_at)) = search.greeted else {
+            return self.give_up(tx, search);
         };
 
         if let Some(Ok(SessionAnswer::Welcome { noise })) = answer.map(SessionAnswer::decode)
             && let Ok(session) = self.sessions.welcomed(hello, &noise, tx.now.running)
         {
-            self.proved(tx, session)?;
-            let mut relationship = Relationship::load(tx, search.peer)?;
-            relationship
-                .whereabouts
-                .invited
-                .clone_from(&search.addresses);
-            relationship.boxes.allow(&search.markets);
-            relationship.save(tx);
-            self.tell_profile(tx, Relationship::load(tx, search.peer)?)?;
-
-            // The reply waits for the entries that the peer missed, so that it can say whether they
-            // arrived.
-            let own = log::own(tx, &relationship)?;
-            let telling = own
-                .is_ahead()
-                .then(|| self.telling(&relationship, own.next - 1));
-            let answer = command::Moved::output((relationship.petname, search.addresses));
-            self.waits
-                .tell(tx, search.ticket, answer, telling.into_iter().collect());
-            return Ok(());
+            return self.on_moved_peer_found(tx, search, session);
         }
 
         let is_refused = self.links.contains(&link)
-            && (answer.is_some() || tx.now.running < at + REFUSED_WITHIN);
+            && (answer.is_some() || tx.now.running < sent_at + REFUSED_WITHIN);
         if is_refused && !search.is_second {
             // A company that moved may have been restored from a backup.
-            return self.search_greets(
-                tx,
-                Search {
-                    is_second: true,
-                    ..search
-                },
-                link,
-            );
+            search.is_second = true;
+            return self.search_greets(tx, search, link);
         }
-        self.give_up(tx, search, is_refused && !link.is_through_market())
+
+        search.was_refused |= is_refused && !link.is_through_market();
+        self.give_up(tx, search)
     }
 
+    /// Stores the addresses and markets at which the peer has answered, and replies to the command.
+    fn on_moved_peer_found(
+        &mut self,
+        tx: &mut Tx<'_>,
+        search: Search,
+        session: SessionRef,
+    ) -> StepResult<()> {
+        self.proved(tx, session)?;
+        let mut relationship = Relationship::load(tx, search.peer)?;
+        relationship.whereabouts.invited = search.addresses.clone();
+        relationship.boxes.allow(&search.markets);
+        relationship.save(tx);
+        self.tell_profile(tx, Relationship::load(tx, search.peer)?)?;
+
+        // The reply waits for the entries that the peer missed, so that it can say whether they
+        // arrived.
+        let own_log = log::own(tx, &relationship)?;
+        let mut deliveries = Vec::new();
+        if own_log.is_ahead() {
+            deliveries.push(self.telling(&relationship, own_log.next - 1));
+        }
+        let output = command::Moved::output((relationship.petname, search.addresses));
+        self.waits.tell(tx, search.ticket, output, deliveries);
+        Ok(())
+    }
+
+    /// Handles the searches whose hello was pending on a link that closed.
     pub(super) fn searches_cut(&mut self, tx: &mut Tx<'_>, link: Link) -> StepResult<()> {
-        let cut = self.searches.extract_if(.., |_, search| {
-            search.greeted.is_some_and(|(its, _)| its == link)
-        });
-        cut.collect::<Vec<_>>()
-            .into_iter()
-            .try_for_each(|(_, search)| self.give_up(tx, search, false))
+        let uses_link = |search: &Search| search.greeted.is_some_and(|(used, _)| used == link);
+        let failed: Vec<_> = self
+            .searches
+            .extract_if(.., |_, search| uses_link(search))
+            .collect();
+        for (_, search) in failed {
+            self.give_up(tx, search)?;
+        }
+        Ok(())
     }
 
-    /// Gives up the addresses that were dialled, and with the last of them the search.
-    fn give_up(&mut self, tx: &mut Tx<'_>, mut search: Search, is_refused: bool) -> StepResult<()> {
+    /// Gives up the addresses that were dialled. After a refusal it dials the next endpoint, if
+    /// there is one. Otherwise the command is refused.
+    fn give_up(&mut self, tx: &mut Tx<'_>, mut search: Search) -> StepResult<()> {
         if let Some((link, _)) = search.greeted {
             self.let_go(tx, link, None);
             self.dial_again_later(tx, search.peer);
         }
 
-        search.was_refused |= is_refused;
         if let Some(addresses) = search.alone.pop()
             && search.was_refused
         {
@@ -214,15 +226,13 @@ impl Live {
                 outbound_id,
                 addresses: addresses.clone(),
             });
-            self.searches.insert(
-                outbound_id,
-                Search {
-                    addresses,
-                    greeted: None,
-                    is_second: false,
-                    ..search
-                },
-            );
+            let next = Search {
+                addresses,
+                greeted: None,
+                is_second: false,
+                ..search
+            };
+            self.searches.insert(outbound_id, next);
             return Ok(());
         }
 
@@ -249,15 +259,12 @@ impl Live {
             return Ok(());
         };
 
-        let untold = view::untold(tx, &relationship)?;
-        if untold.is_some() {
+        let undelivered = view::untold(tx, &relationship)?;
+        if undelivered.is_some() {
             self.dialler.press(id, tx.now.running);
         }
 
-        Ok(domain::unreached(
-            tx,
-            &relationship,
-            untold.map(|untold| untold.ended),
-        )?)
+        let ended_at = undelivered.map(|undelivered| undelivered.ended);
+        Ok(domain::unreached(tx, &relationship, ended_at)?)
     }
 }

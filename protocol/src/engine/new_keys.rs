@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use allod_crypto::SecretKey;
+use allod_crypto::{Role, SecretKey};
 
 use super::hostile::{CITY, begins_a_change, lends, sets};
 use crate::{
@@ -77,7 +77,7 @@ fn the_old_keys_are_good_until_the_other_side_was_heard_under_the_new_ones() {
 fn is_heard(ours: &mut Ours, key: &SecretKey) -> bool {
     ours.late += HINT_EVERY;
     let wall = ours.now().wall;
-    let bytes = hint::encode(key, false, wall);
+    let bytes = hint::encode(key, Role::Scanner, wall);
     let step = ours.takes(Event::Hint { topic: 0, bytes });
     nobody_answers(ours, step.effects)
 }
@@ -137,7 +137,7 @@ fn hints_are_heard_on_both_sides_while_keys_change() {
     });
     assert_eq!(
         hinted,
-        Some(hint::encode(&old, true, ours.now().wall)),
+        Some(hint::encode(&old, Role::Inviter, ours.now().wall)),
         "under the key that the peer has"
     );
     nobody_answers(&mut ours, effects);

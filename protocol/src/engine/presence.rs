@@ -19,26 +19,30 @@ use crate::{
 /// How many relationships one step examines after a move, so that other work is not held up.
 const PEERS_AT_ONCE: usize = 250;
 
-/// How long our addresses must be stable before peers are told or dialled. Addresses appear and
+/// How long our addresses must be stable before peers are notified or dialled. Addresses appear and
 /// disappear one at a time.
 const ADDRESSES_SETTLE: Duration = Duration::from_secs(1);
 
 impl Live {
+    /// Records the addresses that the network listens on. Peers learn of a change once it has
+    /// settled.
     pub(super) fn listening(&mut self, tx: &mut Tx<'_>, addresses: Vec<String>) {
         if self.listening != addresses {
             self.settles_at = Some(tx.now.running + ADDRESSES_SETTLE);
         }
 
-        let is_elsewhere = addresses
+        let has_new_address = addresses
             .iter()
             .any(|address| !self.listening.contains(address));
         self.listening = addresses;
         self.subscribe(tx);
-        if is_elsewhere {
+        if has_new_address {
             self.dialler.hurry_all(tx.now.running, tx.rng);
         }
     }
 
+    /// Sends our profile to the connected peers, and starts to dial those that know an outdated
+    /// address.
     pub(super) fn tell_where_we_are(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         for id in self.sessions.relationships() {
             if let Some(relationship) = Relationship::find(tx, id)? {
@@ -66,13 +70,11 @@ impl Live {
         }
 
         for relationship in page {
-            let looks_elsewhere = relationship.told_profile.as_ref().is_some_and(|told| {
-                let is_left = |address: &String| !self.listening.contains(address);
-                !self.is_cut_off_from(told)
-                    && (told.addresses.is_empty() || told.addresses.iter().any(is_left))
-            });
-            let there = self.sessions.is_live(relationship.id);
-            if looks_elsewhere && !there && relationship.state == PeerState::Paired {
+            let is_connected = self.sessions.is_live(relationship.id);
+            if self.knows_stale_address(&relationship)
+                && !is_connected
+                && relationship.state == PeerState::Paired
+            {
                 self.wait_for(tx, &relationship)?;
                 self.dialler.look_for_more(tx.now.running);
             }
@@ -80,12 +82,27 @@ impl Live {
         Ok(())
     }
 
+    /// Whether the profile that a peer last got has no address, or one that we have left.
+    fn knows_stale_address(&self, peer: &Relationship) -> bool {
+        let Some(sent) = &peer.told_profile else {
+            return false;
+        };
+        let has_stale_address = sent
+            .addresses
+            .iter()
+            .any(|address| !self.listening.contains(address));
+        !self.is_cut_off_from(sent) && (sent.addresses.is_empty() || has_stale_address)
+    }
+
     /// Whether we now listen on loopback only, after announcing other addresses. The network is
     /// then down, and announcing that would lose the peer.
-    pub(super) fn is_cut_off_from(&self, told: &Profile) -> bool {
+    pub(super) fn is_cut_off_from(&self, announced: &Profile) -> bool {
         !self.listening.is_empty()
             && self.reachable().iter().all(|address| is_loopback(address))
-            && told.addresses.iter().any(|address| !is_loopback(address))
+            && announced
+                .addresses
+                .iter()
+                .any(|address| !is_loopback(address))
     }
 
     /// The addresses at which others can dial us.
@@ -93,17 +110,17 @@ impl Live {
         reachable(&self.listening)
     }
 
-    /// Our profile for this peer. Each peer gets a random mailbox, since a shared one would let
-    /// them link us.
+    /// Our profile for this peer. Each peer gets a random `mailbox`, which is the topic for its
+    /// hints, since a shared one would let peers link us.
     pub(super) fn profile(&self, relationship: &Relationship) -> Profile {
         let mut profile = self.profile_with(relationship.mailbox);
         // A remote peer cannot use a loopback address, and companies could link us by its port.
-        if relationship
+        let is_remote = relationship
             .their_profile
             .addresses
             .iter()
-            .any(|address| !is_loopback(address))
-        {
+            .any(|address| !is_loopback(address));
+        if is_remote {
             profile.addresses.retain(|address| !is_loopback(address));
         }
         profile

@@ -1,10 +1,10 @@
-//! Sends recalls by every way there is until they are confirmed, and takes those of peers
+//! Sends recalls by every available route until they are confirmed, and receives those of peers
 //! (`docs/PROTOCOL.md` §15.4).
 //!
 //! A recall goes over each link that we dial for its peer, over the link of a session, to the
-//! addresses that the peer had before a restore, and into its present and former boxes. Where a
+//! addresses that the peer had before a restore, and into its present and former mailboxes. Where a
 //! session carries the revocation in the log, the recall waits a few seconds, and is then usually
-//! needless.
+//! unnecessary.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -15,7 +15,7 @@ use allod_crypto::sha256;
 
 use super::{Live, boxes, waits::Posting};
 use crate::{
-    link::keeper::{Flight, Keeper, REST},
+    link::keeper::{Flight, Keeper, PostOutcome, REST},
     model::{
         codec::Coded,
         id::{Exchange, Link, OutboundId, RelationshipId},
@@ -53,6 +53,7 @@ pub(super) struct Recalling {
     requests: BTreeMap<OutboundId, Request>,
 }
 
+/// A recall that was sent over a link, and waits for its receipt.
 struct Request {
     peer: RelationshipId,
     link: Link,
@@ -73,7 +74,7 @@ impl Recalling {
     /// Plans the recalls of an earlier run.
     pub(super) fn take_up(&mut self, tx: &Tx<'_>) -> StoreResult<()> {
         for key in tx.keys(&Key::table(Table::Recalls))? {
-            let id = RelationshipId::from_bytes(key.sixteen(0));
+            let id = key.relationship_id();
             self.keeper.plan(id, tx.now.running);
             self.unposted.insert(id);
         }
@@ -97,17 +98,17 @@ impl Recalling {
 }
 
 impl Live {
-    /// Starts on the recalls that changed in this step.
+    /// Schedules the first attempt of each recall that changed in this step.
     pub(super) fn start_recalls(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
         for id in std::mem::take(&mut self.recalling.changed) {
             let Some(peer) = Relationship::find(tx, id)? else {
                 continue;
             };
 
-            let is_log_taken = !peer.is_doubted()
+            let is_log_enough = !peer.is_doubted()
                 && !peer.is_paused_there()
                 && !recalls::may_lack_loans(tx, &peer)?;
-            let wait = if is_log_taken && self.sessions.is_live(id) {
+            let wait = if is_log_enough && self.sessions.is_live(id) {
                 REST
             } else {
                 Duration::ZERO
@@ -118,7 +119,8 @@ impl Live {
         Ok(())
     }
 
-    /// Makes one attempt for a peer whose time has come, and plans the next.
+    /// Sends the recall of the next peer that is due by every route, and schedules the next
+    /// attempt.
     pub(super) fn attempt_recall(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         let Some((id, failures)) = self.recalling.keeper.take_due(tx.now.running) else {
             return Ok(());
@@ -147,16 +149,13 @@ impl Live {
                 .keeper
                 .hurry(id, tx.now.running + age.clamp(REST, REPEATED_WITHIN));
         }
-        self.waits.advance_recall(
-            tx,
-            id,
-            Posting::Awaited,
-            if is_posted {
-                Posting::UnderWay
-            } else {
-                Posting::No
-            },
-        );
+
+        let stage = if is_posted {
+            Posting::UnderWay
+        } else {
+            Posting::No
+        };
+        self.waits.advance_recall(tx, id, Posting::Awaited, stage);
         Ok(())
     }
 
@@ -171,21 +170,15 @@ impl Live {
             return Ok(());
         };
 
-        let message = Message::Bytes(
-            SessionRequest::Recall {
-                recall: seal(tx, peer, &sent.recall)?,
-            }
-            .encode(),
-        );
+        let recall = seal(tx, peer, &sent.recall)?;
+        let message = Message::Bytes(SessionRequest::Recall { recall }.encode());
         let outbound_id = self.outbound_id();
-        self.recalling.requests.insert(
-            outbound_id,
-            Request {
-                peer: peer.id,
-                link,
-                sent,
-            },
-        );
+        let request = Request {
+            peer: peer.id,
+            link,
+            sent,
+        };
+        self.recalling.requests.insert(outbound_id, request);
 
         tx.effect(Effect::Send {
             outbound_id,
@@ -196,6 +189,7 @@ impl Live {
         Ok(())
     }
 
+    /// Dials the addresses that a peer had before a restore, to send its recall there.
     fn dial_former_homes(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StoreResult<()> {
         if self.recalling.dials.values().any(|dialled| *dialled == id) {
             return Ok(());
@@ -218,6 +212,7 @@ impl Live {
         Ok(())
     }
 
+    /// Posts a recall to the peer's mailboxes if that is needed and due. Returns whether it did.
     fn post_recall_if_due(
         &mut self,
         tx: &mut Tx<'_>,
@@ -236,17 +231,18 @@ impl Live {
             return Ok(false);
         }
 
-        let row = Recalls::of(tx, peer.id)?;
-        let names: Vec<u8> = boxes.iter().flat_map(|(_, name)| name.0).collect();
-        let digest = sha256(&[&outgoing.recall.signature, &names]);
+        let recalls = Recalls::of(tx, peer.id)?;
+        let mailbox_names: Vec<u8> = boxes.iter().flat_map(|(_, name)| name.0).collect();
+        let digest = sha256(&[&outgoing.recall.signature, &mailbox_names]);
         let is_first = self.recalling.unposted.remove(&peer.id);
-        if !is_first && !row.post_due_in(digest, tx.wall()).is_zero() {
+        if !is_first && !recalls.post_due_in(digest, tx.wall()).is_zero() {
             return Ok(false);
         }
 
+        let sealed = seal(tx, peer, &outgoing.recall)?;
         let post = Post::Kept {
-            slot: row.slot,
-            sealed: seal(tx, peer, &outgoing.recall)?,
+            slot: recalls.slot,
+            sealed,
         }
         .encode();
         let flight = Flight {
@@ -258,6 +254,7 @@ impl Live {
             acknowledges: [0; 32],
             size_bytes: post.len(),
         };
+
         let outbound_id = self.outbound_id();
         self.recalling
             .keeper
@@ -270,7 +267,7 @@ impl Live {
         Ok(true)
     }
 
-    /// Handles a link to a peer's former address.
+    /// Sends a recall over the link that was opened to a peer's former address.
     pub(super) fn recall_connected(
         &mut self,
         tx: &mut Tx<'_>,
@@ -290,29 +287,24 @@ impl Live {
         &mut self,
         tx: &mut Tx<'_>,
         outbound_id: OutboundId,
-        is_stored: bool,
+        outcome: PostOutcome,
     ) -> StepResult<()> {
-        let Some((flight, _)) = self
-            .recalling
-            .keeper
-            .ended(outbound_id, is_stored, tx.now.running)
-        else {
+        let scheduler = &mut self.recalling.keeper;
+        let Some((flight, _)) = scheduler.ended(outbound_id, outcome, tx.now.running) else {
             return Ok(());
         };
 
-        let stored = is_stored.then_some(StoredPost {
-            version: flight.through,
-            digest: flight.digest,
-            at: flight.at,
-        });
-        Recalls::change(tx, flight.peer, |row| row.posted(stored))?;
-        let outcome = if is_stored {
-            Posting::Stored
-        } else {
-            Posting::Refused
+        let stored = match outcome {
+            PostOutcome::Stored => Some(StoredPost {
+                version: flight.through,
+                digest: flight.digest,
+                at: flight.at,
+            }),
+            PostOutcome::Failed => None,
         };
+        Recalls::change(tx, flight.peer, |row| row.posted(stored))?;
         self.waits
-            .advance_recall(tx, flight.peer, Posting::UnderWay, outcome);
+            .advance_recall(tx, flight.peer, Posting::UnderWay, outcome.into());
         Ok(())
     }
 
@@ -326,7 +318,7 @@ impl Live {
         if let Some(request) = self.recalling.requests.remove(&outbound_id) {
             self.let_go(tx, request.link, None);
         }
-        self.recall_posted(tx, outbound_id, false)
+        self.recall_posted(tx, outbound_id, PostOutcome::Failed)
     }
 
     /// Handles the answer to a recall. Anybody may have answered, so one that does not verify is
@@ -351,15 +343,15 @@ impl Live {
                 claim::contest(tx, &mut peer)?;
             }
 
-            let is_news = recalls::record_receipt(tx, &peer, &sent, &receipt)?;
+            let is_new_receipt = recalls::record_receipt(tx, &peer, &sent, &receipt)?;
             let has_ended_all =
                 sent.recall.sweep.is_some() || !receipt.outcomes.contains(&LoanOutcome::Unknown);
             if has_ended_all && sent.version == Recalls::of(tx, peer.id)?.version() {
                 self.waits.recalled(tx, peer.id);
             }
-            if is_news {
+            if is_new_receipt {
                 // A purge follows an end within moments, and we may have no session in which to
-                // hear of it.
+                // learn of it.
                 self.send_recall(tx, &peer, link)?;
                 // A relationship that has ended may now be settled.
                 tx.touch(peer.id);
@@ -387,12 +379,11 @@ impl Live {
             let binding = peer.recall_binding(Direction::Held);
             // A relationship of an earlier release has no live key yet, and its peer could verify
             // no receipt.
-            let receipt = peer
-                .live_signing()
-                .map(|live| Receipt::new(outcomes, &recall, &binding, &live));
-            answer = receipt.map(|receipt| SessionAnswer::Receipt {
-                sealed: receipt.seal(&binding, tx.rng),
-            });
+            if let Some(live_key) = peer.live_signing() {
+                let receipt = Receipt::new(outcomes, &recall, &binding, &live_key);
+                let sealed = receipt.seal(&binding, tx.rng);
+                answer = Some(SessionAnswer::Receipt { sealed });
+            }
         }
 
         // A refusal could cost the sender its link, over which a hello is on its way.
@@ -401,17 +392,17 @@ impl Live {
         Ok(())
     }
 
-    /// Takes a post if it is a recall. The box of one peer takes only that peer's, and the
-    /// counter's takes anybody's.
+    /// Applies a post if it is a recall. The mailbox of one peer accepts only the recalls of
+    /// `only_from`, and that of the counter accepts anybody's.
     pub(super) fn collect_recall(
         &mut self,
         tx: &mut Tx<'_>,
-        only: Option<RelationshipId>,
+        only_from: Option<RelationshipId>,
         post: &[u8],
     ) -> StepResult<()> {
         if let Ok(Post::Kept { sealed, .. }) = Post::read(post)
             && let Some((peer, recall)) = open_recall(tx, &sealed)?
-            && only.is_none_or(|only| only == peer.id)
+            && only_from.is_none_or(|sender| sender == peer.id)
         {
             recalls::apply(tx, &peer, &recall)?;
         }
@@ -424,6 +415,8 @@ fn seal(tx: &mut Tx<'_>, peer: &Relationship, recall: &Recall) -> StoreResult<Ve
     Ok(recall.seal(route, &peer.recall_binding(Direction::Given), tx.rng))
 }
 
+/// Finds the peer that a sealed recall is from, and opens and verifies it. `None` if any of that
+/// fails.
 fn open_recall(tx: &Tx<'_>, bytes: &[u8]) -> StoreResult<Option<(Relationship, Recall)>> {
     let Some(route) = Recall::route(bytes) else {
         return Ok(None);
@@ -442,6 +435,7 @@ fn open_recall(tx: &Tx<'_>, bytes: &[u8]) -> StoreResult<Option<(Relationship, R
     Ok(recall.map(|recall| (peer, recall)))
 }
 
+/// Opens and verifies the receipt in a peer's answer to a recall.
 fn open_receipt(peer: &Relationship, recall: &Recall, answer: &[u8]) -> Option<Receipt> {
     let Ok(SessionAnswer::Receipt { sealed }) = SessionAnswer::decode(answer) else {
         return None;

@@ -11,6 +11,8 @@ use crate::{
 };
 
 impl Live {
+    /// Grants or declines an ask if one of the person's rules decides it.
+    ///
     /// This runs once the whole message is read, since a later entry may withdraw the ask or report
     /// a breach.
     pub(super) fn apply_rules(
@@ -19,14 +21,15 @@ impl Live {
         peer: RelationshipId,
         ask: AskId,
     ) -> StepResult<()> {
-        let Some(mut ask) =
-            Ask::find(tx, peer, ask)?.filter(|ask| !ask.is_over() && !self.is_short_of_room)
-        else {
+        let Some(mut ask) = Ask::find(tx, peer, ask)? else {
             return Ok(());
         };
+        if ask.is_over() || self.is_short_of_room {
+            return Ok(());
+        }
 
         let peer = Relationship::load(tx, peer)?;
-        // Anybody can stick a code over another, so the person always sees its request.
+        // Anybody can stick a counter code over another, so the person always sees its ask.
         if Arrival::is_request_of_code(tx, &peer, ask.id)? {
             return Ok(());
         }
@@ -35,11 +38,14 @@ impl Live {
         };
 
         let answered = tx.attempt(|tx| match terms {
-            Some(terms) => self
-                .lend(tx, &peer, terms)
-                .map(|(grant, _)| ("rule_lent", grant.shown.to_string())),
-            None => ask::end(tx, &peer, &mut ask, AskEnd::Declined, None)
-                .map(|_| ("rule_refused", ask.shown.to_string())),
+            Some(terms) => {
+                let (grant, _) = self.lend(tx, &peer, terms)?;
+                Ok(("rule_lent", grant.shown.to_string()))
+            }
+            None => {
+                ask::end(tx, &peer, &mut ask, AskEnd::Declined, None)?;
+                Ok(("rule_refused", ask.shown.to_string()))
+            }
         });
         match answered {
             Ok((event, id)) => {
@@ -49,7 +55,7 @@ impl Live {
             }
             // The ask waits for the person. Failing here would block the peer's log.
             Err(StepError::Refused(_)) => Ok(()),
-            Err(stop) => Err(stop),
+            Err(error) => Err(error),
         }
     }
 }

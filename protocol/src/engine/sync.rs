@@ -1,12 +1,12 @@
-//! Delivers what is due to a connected peer, and acts on what a step has noted (docs/PROTOCOL.md
-//! §11).
+//! Delivers what is due to a connected peer, and acts on the notes that a step has left
+//! (`docs/PROTOCOL.md` §11).
 
 use super::{Live, links::is_over};
 use crate::{
     dispatch::capability_entries,
     exchanges::{offers, rekey, threads, wishes},
     model::{
-        id::{AskId, Link, RelationshipId},
+        id::{AskId, RelationshipId},
         refusal::Refusal,
         time::Timestamp,
     },
@@ -56,20 +56,31 @@ pub(super) enum Heard {
     Ended(RelationshipId),
 }
 
+/// Whether a peer was connected before its newest session.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Presence {
+    WasOnline,
+    WasOffline,
+}
+
 impl Live {
     /// Marks a session as authenticated, once the peer has shown that it holds the keys.
     pub(super) fn proved(&mut self, tx: &mut Tx<'_>, session: SessionRef) -> StepResult<()> {
-        let Some(known) = self.sessions.get_mut(session) else {
+        let Some(state) = self.sessions.get_mut(session) else {
             return Ok(());
         };
-        if known.proved || known.objection.is_some() {
+        if state.proved || state.objection.is_some() {
             return Ok(());
         }
 
-        let id = known.relationship;
-        let link = known.link;
-        let resuming = known.resuming;
-        let was_live = self.sessions.is_live(id);
+        let id = state.relationship;
+        let link = state.link;
+        let resuming = state.resuming;
+        let presence = if self.sessions.is_live(id) {
+            Presence::WasOnline
+        } else {
+            Presence::WasOffline
+        };
 
         // An unconfirmed pairing may have been erased in the meantime.
         let Some(relationship) = Relationship::find(tx, id)? else {
@@ -81,18 +92,18 @@ impl Live {
             self.send_recall(tx, &relationship, link)?;
         }
 
-        let own = log::own(tx, &relationship)?;
+        let own_log = log::own(tx, &relationship)?;
         if resuming {
             // So far it has proved only the restore keys.
-            self.sessions.prove(session, own.acknowledged);
+            self.sessions.prove(session, own_log.acknowledged);
             self.dialler.connected(id);
             self.sessions.want(session);
             return Ok(());
         }
 
         restore::arrived(tx, &relationship)?;
-        self.sessions.prove(session, own.acknowledged);
-        self.peer_connected(tx, session, relationship, link, was_live)
+        self.sessions.prove(session, own_log.acknowledged);
+        self.peer_connected(tx, session, relationship, presence)
     }
 
     /// Sends a newly connected peer everything that is pending for it.
@@ -101,8 +112,7 @@ impl Live {
         tx: &mut Tx<'_>,
         session: SessionRef,
         mut relationship: Relationship,
-        link: Link,
-        was_live: bool,
+        presence: Presence,
     ) -> StepResult<()> {
         let id = relationship.id;
         let written_at = tx.wall();
@@ -111,15 +121,16 @@ impl Live {
             self.confirm_here(tx, Relationship::load(tx, id)?)?;
         }
 
-        tx.effect(Effect::Protect { link });
+        tx.effect(Effect::Protect { link: session.link });
         self.dialler.connected(id);
         log::heard(tx, &relationship)?;
         if relationship.boxes.is_needed {
             Postings::change(tx, id, |row| {
-                (row.owes, row.went_back_to) = (Owed::Nothing, None)
+                row.owes = Owed::Nothing;
+                row.went_back_to = None;
             })?;
         }
-        if !was_live {
+        if presence == Presence::WasOffline {
             watch_event::of_peer(tx, &relationship, "peer_online");
         }
 
@@ -139,8 +150,8 @@ impl Live {
         }
 
         capability_entries::tell_if_changed(tx, &relationship)?;
-        // The cells just cut may take something back, so the peer stays on the waiting list until
-        // it has them.
+        // The cells that were just appended may remove a value, so the peer stays on the waiting
+        // list until it has them.
         let own = log::own(tx, &relationship)?;
         if self.settings.kind == NodeKind::Vendor && own.acknowledged + 1 == own.next {
             tx.delete(&Key::waiting(id));
@@ -152,6 +163,7 @@ impl Live {
         Ok(())
     }
 
+    /// Appends the due changes of all our grants to a peer.
     pub(super) fn cut_all(
         &mut self,
         tx: &mut Tx<'_>,
@@ -184,8 +196,8 @@ impl Live {
         Ok(())
     }
 
-    /// A head from the future renews no lease, and the lender sends the next one only after half a
-    /// lease. So we ask for it.
+    /// Starts or stops asking a lender for a new head. A head from the future renews no lease, and
+    /// by itself the lender sends the next one only after half a lease.
     pub(super) fn plan_asking(
         &mut self,
         tx: &Tx<'_>,
@@ -196,12 +208,11 @@ impl Live {
             |grant: &Grant| grant.direction == Direction::Held && grant.lease().is_some();
         let lacks_head =
             head == HeadReceived::FromTheFuture && Grant::open_with(tx, id)?.iter().any(is_leased);
-        if let Some(session) = self
-            .sessions
-            .of(id)
-            .and_then(|session| self.sessions.get_mut(session))
-            && std::mem::replace(&mut session.lacks_head, lacks_head) != lacks_head
+
+        if let Some(session) = self.sessions.newest_mut(id)
+            && session.lacks_head != lacks_head
         {
+            session.lacks_head = lacks_head;
             self.next_renewal = self.sessions.renew(tx.now.running);
         }
         Ok(())
@@ -214,34 +225,32 @@ impl Live {
         mut relationship: Relationship,
     ) -> StepResult<()> {
         let mut profile = self.profile(&relationship);
-        if let Some(told) = relationship
-            .told_profile
-            .as_ref()
-            .filter(|told| self.is_cut_off_from(told))
+        if let Some(announced) = &relationship.told_profile
+            && self.is_cut_off_from(announced)
         {
             // The old addresses may work again once the network is back.
-            profile.addresses.clone_from(&told.addresses);
+            profile.addresses.clone_from(&announced.addresses);
         }
 
         // Our addresses are not reliable before the network is up, or while they are changing.
-        let settled = self.is_network_up && self.settles_at.is_none();
-        let may = matches!(relationship.state, PeerState::Paired | PeerState::Restored);
-        if !may || !settled {
+        let are_addresses_settled = self.is_network_up && self.settles_at.is_none();
+        let is_paired = matches!(relationship.state, PeerState::Paired | PeerState::Restored);
+        if !is_paired || !are_addresses_settled {
             return Ok(());
         }
 
         self.provide_boxes(tx, &mut relationship, &profile)?;
         let counter = relationship.counter_to_tell(tx)?;
-        let stale = relationship
+        let has_changed = relationship
             .told_profile
             .as_ref()
-            .is_some_and(|told| *told != profile)
+            .is_some_and(|announced| *announced != profile)
             || relationship.boxes.is_untold
             || relationship.told_counter != counter
             || domain::is_untold(tx, relationship.id)?
             || sets::is_untold(tx, relationship.id)?;
 
-        if stale {
+        if has_changed {
             let extras = Extras::of(domain::tell(tx, &relationship)?.as_ref())
                 .with_some(sets::tell(tx, relationship.id)?);
             let extras = relationship.add_home(tx, extras)?;
@@ -255,23 +264,23 @@ impl Live {
         Ok(())
     }
 
-    /// Puts a peer on a vendor's stored waiting list, so that it is dialled, also after a restart,
+    /// Puts a peer on a company's stored waiting list, so that it is dialled, also after a restart,
     /// until it has all our entries.
     pub(super) fn wait_for(
         &mut self,
         tx: &mut Tx<'_>,
         relationship: &Relationship,
     ) -> StepResult<()> {
-        let waits = Key::waiting(relationship.id);
-        let by_itself = self.settings.kind == NodeKind::Vendor && relationship.can_be_dialled();
-        if by_itself && !tx.has(&waits)? {
-            tx.put(&waits, &PeerRef(relationship.id));
+        let key = Key::waiting(relationship.id);
+        let needs_listing = self.settings.kind == NodeKind::Vendor && relationship.can_be_dialled();
+        if needs_listing && !tx.has(&key)? {
+            tx.put(&key, &PeerRef(relationship.id));
         }
         Ok(())
     }
 
-    /// Lists a connected vendor that lacks entries. Unlike a person, it would not call back if we
-    /// crashed now.
+    /// Puts a connected company that lacks entries on the waiting list. Unlike a person, it would
+    /// not dial us again if we crashed now.
     pub(super) fn wait_for_vendor(
         &mut self,
         tx: &mut Tx<'_>,
@@ -287,7 +296,7 @@ impl Live {
         Ok(())
     }
 
-    /// Sees to it that a peer learns of an end, by a dial or by a post.
+    /// Makes sure that a peer soon learns of a revocation or a removal, by a dial or by a post.
     pub(super) fn press_end(
         &mut self,
         tx: &mut Tx<'_>,
@@ -304,17 +313,17 @@ impl Live {
         tx: &mut Tx<'_>,
         session: SessionRef,
     ) -> StepResult<()> {
-        let Some(known) = self.sessions.get_mut(session) else {
+        let Some(state) = self.sessions.get_mut(session) else {
             return Ok(());
         };
-        if known.objection.is_some() {
+        if state.objection.is_some() {
             return Ok(());
         }
 
-        let id = known.relationship;
+        let id = state.relationship;
         // Only an answer to a request of ours shows that the peer got our acknowledgement. After
         // that, the two can disconnect.
-        known.wanted = std::mem::take(&mut known.is_doubtful) || is_over(tx, id)?;
+        state.wanted = std::mem::take(&mut state.is_doubtful) || is_over(tx, id)?;
         for other in tx.take_touched() {
             if other == id {
                 self.wait_for_vendor(tx, id)?;
@@ -325,19 +334,20 @@ impl Live {
         Ok(())
     }
 
-    pub(super) fn room(&mut self, tx: &mut Tx<'_>, is_short: bool) -> StepResult<()> {
-        self.is_short_of_room = is_short;
-        self.pairings.room(is_short);
-        if is_short {
+    /// Records whether the disk is nearly full. Once it has space again, peers resend the entries
+    /// that were skipped.
+    pub(super) fn room(&mut self, tx: &mut Tx<'_>, is_low: bool) -> StepResult<()> {
+        self.is_short_of_room = is_low;
+        self.pairings.room(is_low);
+        if is_low {
             return Ok(());
         }
 
         self.quotas_used_bytes = 0;
         // A new session makes the peer resend the entries that we skipped.
-        self.sessions
-            .with_entries_left()
-            .into_iter()
-            .for_each(|link| self.close(tx, link));
+        for link in self.sessions.with_entries_left() {
+            self.close(tx, link);
+        }
         Ok(())
     }
 
@@ -356,15 +366,21 @@ impl Live {
         for note in tx.take_notes() {
             match note {
                 Note::Deadline(at) => {
-                    self.ends_at = Some(self.ends_at.map_or(at, |known| known.min(at)))
+                    self.ends_at = Some(self.ends_at.map_or(at, |earliest| earliest.min(at)));
                 }
                 Note::Asked(peer, ask) => self.heard.push(Heard::Asked(peer, ask)),
-                Note::Confirmed(id) => match Relationship::load(tx, id)? {
-                    peer if Arrival::confirms_itself(tx, &peer)? => self.confirm_here(tx, peer)?,
-                    peer => self.pair_if_both(tx, peer)?,
-                },
+                Note::Confirmed(id) => {
+                    let peer = Relationship::load(tx, id)?;
+                    if Arrival::confirms_itself(tx, &peer)? {
+                        self.confirm_here(tx, peer)?;
+                    } else {
+                        self.pair_if_both(tx, peer)?;
+                    }
+                }
                 Note::Rekeyed(id) => self.hints.learn(&Relationship::load(tx, id)?, tx),
-                Note::Recall(id) => drop(self.recalling.changed.insert(id)),
+                Note::Recall(id) => {
+                    self.recalling.changed.insert(id);
+                }
                 Note::Believed(id) => self.sessions.pause_ended(id),
                 Note::Described(id) => rekey::start_if_due(tx, &mut Relationship::load(tx, id)?)?,
                 Note::PauseDue => self.probes.next_at = Some(tx.now.running),
@@ -374,19 +390,19 @@ impl Live {
                     wishes::tend(tx, self, id)?;
                     self.read_notes(tx)?;
                 }
-                Note::Reached(limit, peer) => drop(self.reached.insert(limit, (tx.wall(), peer))),
+                Note::Reached(limit, peer) => {
+                    self.reached.insert(limit, (tx.wall(), peer));
+                }
                 Note::Uninvited(id) => self.uninvite(tx, id)?,
                 Note::Ended(id) => {
                     let peer = Relationship::load(tx, id)?;
                     self.uses.report_last(tx, &peer)?;
                     self.press_end(tx, &peer)?;
                 }
-                Note::Served { peer, body, value } => self.read_served(
-                    tx,
-                    &Relationship::load(tx, peer)?,
-                    &body,
-                    value.map(|value| *value),
-                )?,
+                Note::Served { peer, body, value } => {
+                    let lender = Relationship::load(tx, peer)?;
+                    self.read_served(tx, &lender, &body, value.map(|value| *value))?;
+                }
             }
         }
         Ok(())
@@ -401,6 +417,7 @@ impl Live {
         if relationship.confirmed_here {
             return Ok(());
         }
+
         let profile = self.profile(&relationship);
         relationship.told_counter = relationship.counter_to_tell(tx)?;
         relationship.confirm(tx, profile.clone());
@@ -409,6 +426,7 @@ impl Live {
         self.pair_if_both(tx, relationship)
     }
 
+    /// Completes a pairing if both sides have confirmed it.
     fn pair_if_both(&mut self, tx: &mut Tx<'_>, mut relationship: Relationship) -> StepResult<()> {
         if !relationship.confirmed_here
             || !relationship.confirmed_there
@@ -420,6 +438,7 @@ impl Live {
         relationship.state = PeerState::Paired;
         relationship.since = tx.wall();
         relationship.save(tx);
+
         self.sessions.paired(relationship.id);
         self.heard.push(Heard::Paired(relationship.id));
         self.hints.learn(&relationship, tx);
@@ -429,13 +448,15 @@ impl Live {
         crate::sharing::ask::welcome(tx, &relationship)
     }
 
-    /// Keeps dialling this peer if we are a person. Vendors wait to be called.
+    /// Keeps dialling this peer if we are a person. Companies wait to be dialled.
     fn keep_in_touch(&mut self, tx: &Tx<'_>, relationship: &Relationship) {
         if self.settings.kind == NodeKind::Person && relationship.can_be_dialled() {
             self.dialler.want(relationship.id, tx.now.running);
         }
     }
 
+    /// Checks that a lender's answer matches our live read, and queues its value or refusal for the
+    /// waiting command.
     fn read_served(
         &mut self,
         tx: &Tx<'_>,
@@ -476,10 +497,10 @@ impl Live {
         Ok(())
     }
 
-    /// Passes the step's news to waiting commands, once the whole message was accepted.
+    /// Passes the step's events to the waiting commands, once the whole message was accepted.
     pub(super) fn tell_those_who_wait(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        for heard in std::mem::take(&mut self.heard) {
-            match heard {
+        for event in std::mem::take(&mut self.heard) {
+            match event {
                 Heard::Word(id) => {
                     self.release_reads_of(tx, id)?;
                     wishes::heard_from(tx, id)?;
@@ -510,7 +531,8 @@ impl Live {
     }
 }
 
-/// Does what waits until a peer is known to be there.
+/// Does the upkeep that has to wait until a peer is known to be online: it forgets a lost mailbox,
+/// and gives a relationship of an earlier release its live keys.
 pub(super) fn heard_from(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,

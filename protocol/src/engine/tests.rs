@@ -2,6 +2,7 @@
 
 use std::{collections::BTreeSet, time::Duration};
 
+use allod_crypto::Role;
 use allod_crypto::pairing::Invitation;
 
 use super::hostile::{CITY, begins_a_change, cell, cells, granted, lends, sets};
@@ -494,7 +495,7 @@ fn a_hint_under_keys_that_were_just_changed_is_followed() {
     let bytes = ours.sees(|tx| {
         let relationship = Relationship::load(tx, id).unwrap();
         assert_eq!(relationship.speaks, 1, "the keys are new");
-        hint::encode(&relationship.hint_key(), true, tx.wall())
+        hint::encode(&relationship.hint_key(), Role::Inviter, tx.wall())
     });
     let step = ours.takes(Event::Hint { topic: 0, bytes });
     assert!(

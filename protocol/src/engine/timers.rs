@@ -18,9 +18,13 @@ use crate::{
     },
 };
 
-/// Returns the time until a timer is due, or `None` if it is not set.
-type Left = fn(&Live, Now) -> Option<Duration>;
-type Work = fn(&mut Live, &mut Tx<'_>) -> StepResult<()>;
+/// One of the engine's timers.
+struct Timer {
+    runs: Runs,
+    /// Returns the time until it is due, or `None` if it is not set.
+    due_in: fn(&Live, Now) -> Option<Duration>,
+    work: fn(&mut Live, &mut Tx<'_>) -> StepResult<()>,
+}
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Runs {
@@ -31,114 +35,120 @@ enum Runs {
 
 /// A tick goes through these in order. Counting is first, since it must not see what the others
 /// write. Dialling is last, since they can give it something to do.
-const TIMERS: &[(Runs, Left, Work)] = &[
-    (
-        Runs::WhenDue,
-        |live, _| at_once(live.is_counting()),
-        |live, tx| Ok(live.count_on(tx)?),
-    ),
-    (
-        Runs::EveryTick,
-        |live, now| live.pairings.next_in(now),
-        Live::expire_pairings,
-    ),
-    (
-        Runs::EveryTick,
-        |live, now| running(live.waits.next_at(), now),
-        Live::expire_waits,
-    ),
-    (
-        Runs::EveryTick,
-        |live, now| running(live.first_word.next_at(), now),
-        Live::release_reads,
-    ),
-    (
-        Runs::EveryTick,
-        |live, now| running(live.next_renewal, now),
-        Live::renew_heads,
-    ),
-    (
-        Runs::WhenDue,
-        |live, now| running(live.uses.due_at(), now),
-        Live::write_uses,
-    ),
-    (
-        Runs::WhenDue,
-        |live, now| running(live.audit.due_at(), now),
-        |live, tx| Ok(live.audit.write(tx)?),
-    ),
-    (
-        Runs::WhenDue,
-        |live, now| wall(live.ends_at, now),
-        Live::meet_deadlines,
-    ),
-    (
-        Runs::EveryTick,
-        |live, _| at_once(live.hints_stale),
-        Live::refresh_hints,
-    ),
-    (
-        Runs::WhenDue,
-        |live, now| running(Some(live.next_rekey), now),
-        Live::rekey_and_report,
-    ),
-    (
-        Runs::WhenDue,
-        |live, now| running(live.probes.next_at, now),
-        Live::look_for_former_homes,
-    ),
-    (
-        Runs::WhenDue,
-        |live, now| wall(live.probes.pause_ends, now),
-        Live::look_for_former_homes,
-    ),
-    (Runs::WhenDue, |live, _| at_once(live.jobs), Live::job),
-    (
-        Runs::WhenDue,
-        |live, now| running(live.next_bucket, now),
-        Live::advance_round,
-    ),
-    (
-        Runs::WhenDue,
-        |live, now| running(live.next_dismissal(), now),
-        Live::dismiss,
-    ),
-    (
-        Runs::WhenDue,
-        |live, now| wall(live.dialler.first_visit(), now),
-        Live::begin_visits,
-    ),
-    (
-        Runs::WhenDue,
-        |live, now| at_once(live.looked_through.is_some()).or(running(live.settles_at, now)),
-        Live::announce,
-    ),
-    (
-        Runs::WhenDue,
-        |live, _| at_once(live.review.is_some()),
-        Live::review_boxes,
-    ),
-    (
-        Runs::WhenDue,
-        |live, now| running(live.recalling.keeper.next_at(), now),
-        Live::attempt_recall,
-    ),
-    (
-        Runs::WhenDue,
-        |live, now| running(live.keeper.next_at(), now),
-        Live::keep,
-    ),
-    (
-        Runs::EveryTick,
-        |live, now| running(live.dialler.next_at(), now),
-        Live::dial,
-    ),
+const TIMERS: &[Timer] = &[
+    Timer {
+        runs: Runs::WhenDue,
+        due_in: |state, _| at_once(state.is_counting()),
+        work: |state, tx| Ok(state.count_on(tx)?),
+    },
+    Timer {
+        runs: Runs::EveryTick,
+        due_in: |state, now| state.pairings.next_in(now),
+        work: Live::expire_pairings,
+    },
+    Timer {
+        runs: Runs::EveryTick,
+        due_in: |state, now| running(state.waits.next_at(), now),
+        work: Live::expire_waits,
+    },
+    Timer {
+        runs: Runs::EveryTick,
+        due_in: |state, now| running(state.first_word.next_at(), now),
+        work: Live::release_reads,
+    },
+    Timer {
+        runs: Runs::EveryTick,
+        due_in: |state, now| running(state.next_renewal, now),
+        work: Live::renew_heads,
+    },
+    Timer {
+        runs: Runs::WhenDue,
+        due_in: |state, now| running(state.uses.due_at(), now),
+        work: Live::write_uses,
+    },
+    Timer {
+        runs: Runs::WhenDue,
+        due_in: |state, now| running(state.audit.due_at(), now),
+        work: |state, tx| Ok(state.audit.write(tx)?),
+    },
+    Timer {
+        runs: Runs::WhenDue,
+        due_in: |state, now| wall(state.ends_at, now),
+        work: Live::meet_deadlines,
+    },
+    Timer {
+        runs: Runs::EveryTick,
+        due_in: |state, _| at_once(state.hints_stale),
+        work: Live::refresh_hints,
+    },
+    Timer {
+        runs: Runs::WhenDue,
+        due_in: |state, now| running(Some(state.next_rekey), now),
+        work: Live::rekey_and_report,
+    },
+    Timer {
+        runs: Runs::WhenDue,
+        due_in: |state, now| running(state.probes.next_at, now),
+        work: Live::look_for_former_homes,
+    },
+    Timer {
+        runs: Runs::WhenDue,
+        due_in: |state, now| wall(state.probes.pause_ends, now),
+        work: Live::look_for_former_homes,
+    },
+    Timer {
+        runs: Runs::WhenDue,
+        due_in: |state, _| at_once(state.jobs),
+        work: Live::job,
+    },
+    Timer {
+        runs: Runs::WhenDue,
+        due_in: |state, now| running(state.next_bucket, now),
+        work: Live::advance_round,
+    },
+    Timer {
+        runs: Runs::WhenDue,
+        due_in: |state, now| running(state.next_dismissal(), now),
+        work: Live::dismiss,
+    },
+    Timer {
+        runs: Runs::WhenDue,
+        due_in: |state, now| wall(state.dialler.first_visit(), now),
+        work: Live::begin_visits,
+    },
+    Timer {
+        runs: Runs::WhenDue,
+        due_in: Live::next_announcement_in,
+        work: Live::announce,
+    },
+    Timer {
+        runs: Runs::WhenDue,
+        due_in: |state, _| at_once(state.review.is_some()),
+        work: Live::review_boxes,
+    },
+    Timer {
+        runs: Runs::WhenDue,
+        due_in: |state, now| running(state.recalling.keeper.next_at(), now),
+        work: Live::attempt_recall,
+    },
+    Timer {
+        runs: Runs::WhenDue,
+        due_in: |state, now| running(state.keeper.next_at(), now),
+        work: Live::keep,
+    },
+    Timer {
+        runs: Runs::EveryTick,
+        due_in: |state, now| running(state.dialler.next_at(), now),
+        work: Live::dial,
+    },
 ];
 
+/// The time left until a moment on the monotonic clock.
 fn running(at: Option<Duration>, now: Now) -> Option<Duration> {
     at.map(|at| at.saturating_sub(now.running))
 }
 
+/// The time left until a moment on the wall clock.
 fn wall(at: Option<Timestamp>, now: Now) -> Option<Duration> {
     at.map(|at| at.since(now.wall))
 }
@@ -148,17 +158,20 @@ fn at_once(has_work: bool) -> Option<Duration> {
 }
 
 impl Live {
+    /// The time until the first timer is due. `None` if none is set.
     pub(super) fn next_timer(&self, now: Now) -> Option<Duration> {
         TIMERS
             .iter()
-            .filter_map(|(_, left, _)| left(self, now))
+            .filter_map(|timer| (timer.due_in)(self, now))
             .min()
     }
 
+    /// Runs the work of every timer that is due.
     pub(super) fn tick(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        for (runs, left, work) in TIMERS {
-            if *runs == Runs::EveryTick || left(self, tx.now) == Some(Duration::ZERO) {
-                work(self, tx)?;
+        for timer in TIMERS {
+            if timer.runs == Runs::EveryTick || (timer.due_in)(self, tx.now) == Some(Duration::ZERO)
+            {
+                (timer.work)(self, tx)?;
             }
         }
         Ok(())
@@ -173,7 +186,7 @@ impl Live {
         Ok(())
     }
 
-    /// Answers the reads that have waited long enough for news from their lender.
+    /// Answers the reads that have waited long enough for their lender.
     fn release_reads(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         for id in self.first_word.late(tx.now.running) {
             self.release_reads_of(tx, id)?;
@@ -201,8 +214,8 @@ impl Live {
         Ok(())
     }
 
-    /// For each connected peer, changes keys if that is due, sends the reports of use that were
-    /// held back, and tries again to leave a market.
+    /// For each connected peer, changes keys if that is due, sends the delayed reports of use, and
+    /// tries again to replace a session through a market by a direct one.
     fn rekey_and_report(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         self.next_rekey = tx.now.running + rekey::LOOK_EVERY;
         for id in self.sessions.relationships() {
@@ -219,7 +232,11 @@ impl Live {
         Ok(())
     }
 
-    /// Tells peers our addresses once these have settled, a page of peers at a time.
+    fn next_announcement_in(&self, now: Now) -> Option<Duration> {
+        at_once(self.looked_through.is_some()).or(running(self.settles_at, now))
+    }
+
+    /// Sends our addresses to peers once they have settled, a page of peers at a time.
     fn announce(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         if self.settles_at.is_some_and(|at| at <= tx.now.running) {
             self.settles_at = None;

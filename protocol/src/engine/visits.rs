@@ -1,8 +1,8 @@
 //! Lets customers visit a company that has more of them than sessions (`docs/PROTOCOL.md` §11.1).
 //!
 //! The company ends its longest idle session, and says when to return. The customer bounds that
-//! time itself, and calls at once whenever it has news, so a dismissal delays nothing that the
-//! customer wants to say.
+//! time itself, and dials at once whenever it has something to send, so a dismissal delays none of
+//! the customer's entries.
 
 use std::time::Duration;
 
@@ -24,56 +24,66 @@ use crate::{
     wire::{dismissal::Dismissal, extras::Extras},
 };
 
-/// The wait before sessions that were busy are looked at again.
+/// The wait before sessions that were busy are checked again.
 const LOOK_AGAIN: Duration = Duration::from_millis(500);
-/// The shortest absence, so that no company makes a customer call without a pause.
+/// The shortest absence, so that no company makes a customer dial without a pause.
 const AWAY_MIN: Duration = Duration::from_secs(1);
 
 impl Live {
     /// When to end sessions. `None` unless this is a company with too many.
     pub(super) fn next_dismissal(&self) -> Option<Duration> {
-        (self.settings.kind == NodeKind::Vendor && self.sessions.surplus(self.protected.len()) > 0)
-            .then_some(self.dismisses_from)
+        let is_overfull = self.settings.kind == NodeKind::Vendor
+            && self.sessions.surplus(self.protected.len()) > 0;
+        is_overfull.then_some(self.dismisses_from)
     }
 
     /// Ends the idle sessions that are too many.
     pub(super) fn dismiss(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         self.sessions.drop_spares();
         self.follow_ended(tx)?;
+
         let surplus = self.sessions.surplus(self.protected.len());
         let leaving = self
             .sessions
             .next_to_leave(surplus, tx.now.running, |peer| guest_of(tx, peer))?;
-        self.dismisses_from = tx.now.running
-            + if leaving.len() < surplus {
-                LOOK_AGAIN
-            } else {
-                Duration::ZERO
-            };
+        self.dismisses_from = tx.now.running;
+        if leaving.len() < surplus {
+            self.dismisses_from += LOOK_AGAIN;
+        }
 
         for (session, peer, guest) in leaving {
             if guest == Guest::Older {
                 self.hang_up(peer);
-                continue;
+            } else {
+                self.send_dismissal(tx, session, peer)?;
             }
+        }
+        Ok(())
+    }
 
-            // The jitter keeps those who came together from returning together.
-            let longest = u32::try_from(longest_absence(tx, peer)?.as_secs())
-                .expect("it is six hours at most");
-            let dismissal = Dismissal {
-                seconds: longest - tx.rng.next_u32() % (longest / 2 + 1),
-            };
-            let outbound_id = self.outbound_id();
-            let link = session.link;
-            if let Some(bytes) = self.sessions.dismiss(tx, session, dismissal, outbound_id) {
-                let message = Message::Bytes(bytes);
-                tx.effect(Effect::Send {
-                    outbound_id,
-                    link,
-                    channel: Channel::Session,
-                    message,
-                });
-            }
+    /// Asks a peer to leave, and says when it should return.
+    fn send_dismissal(
+        &mut self,
+        tx: &mut Tx<'_>,
+        session: SessionRef,
+        peer: RelationshipId,
+    ) -> StepResult<()> {
+        let longest =
+            u32::try_from(longest_absence(tx, peer)?.as_secs()).expect("it is six hours at most");
+        // The jitter keeps those who came together from returning together.
+        let jitter = tx.rng.next_u32() % (longest / 2 + 1);
+        let dismissal = Dismissal {
+            seconds: longest - jitter,
+        };
+
+        let outbound_id = self.outbound_id();
+        if let Some(bytes) = self.sessions.dismiss(tx, session, dismissal, outbound_id) {
+            tx.effect(Effect::Send {
+                outbound_id,
+                link: session.link,
+                channel: Channel::Session,
+                message: Message::Bytes(bytes),
+            });
         }
         Ok(())
     }
@@ -91,20 +101,23 @@ impl Live {
         self.sessions.drop_peer(peer);
     }
 
-    /// Notes when to return to a peer that is about to hang up.
+    /// Notes when to return to a peer that is about to disconnect.
     pub(super) fn dismissed(
         &mut self,
         tx: &Tx<'_>,
         peer: RelationshipId,
-        said: Dismissal,
+        dismissal: Dismissal,
     ) -> StepResult<()> {
-        let wait = said.wait().min(longest_absence(tx, peer)?).max(AWAY_MIN);
+        let wait = dismissal
+            .wait()
+            .min(longest_absence(tx, peer)?)
+            .max(AWAY_MIN);
         self.dialler.dismissed(peer, wait, tx.now);
         Ok(())
     }
 
-    /// Whether news is expected to reach a peer within moments: it is connected, or we left only
-    /// because it was full.
+    /// Whether our entries are expected to reach a peer within moments: it is connected, or we left
+    /// only because it was full.
     pub(super) fn is_within_reach(&self, peer: RelationshipId) -> bool {
         self.sessions.is_live(peer) || self.dialler.next_visit(peer).is_some()
     }
@@ -118,6 +131,7 @@ impl Live {
     }
 }
 
+/// Classifies a connected peer, which decides how soon a full company ends its session.
 fn guest_of(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Guest> {
     if Relationship::find(tx, peer)?.is_none_or(|peer| peer.state == PeerState::Pending) {
         return Ok(Guest::Pairing);
@@ -126,8 +140,8 @@ fn guest_of(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Guest> {
         return Ok(Guest::Older);
     }
 
-    let is_live = |grant: &Grant| grant.mode == Mode::Reference && grant.is_active(tx.wall());
-    Ok(if Grant::open_with(tx, peer)?.iter().any(is_live) {
+    let is_read_live = |grant: &Grant| grant.mode == Mode::Reference && grant.is_active(tx.wall());
+    Ok(if Grant::open_with(tx, peer)?.iter().any(is_read_live) {
         Guest::ReadLive
     } else {
         Guest::Visitor

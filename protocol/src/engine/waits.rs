@@ -6,6 +6,7 @@
 use std::{collections::BTreeMap, time::Duration};
 
 use crate::{
+    link::keeper::PostOutcome,
     model::{
         id::{GrantId, Pseudonym, RelationshipId},
         refusal::Refusal,
@@ -19,11 +20,12 @@ use crate::{
     },
 };
 
-/// How long an answer waits for peers that are connected.
+/// How long a reply waits for peers that are connected.
 const TOLD_DEADLINE: Duration = Duration::from_secs(2);
+/// How long a command waits for the answers to its live reads.
 const READ_DEADLINE: Duration = Duration::from_secs(10);
 
-/// A peer that a command concerns, and the entry that informs it.
+/// The delivery of a command's entry to one peer, for which the reply waits.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Telling {
     pub relationship: RelationshipId,
@@ -33,7 +35,7 @@ pub struct Telling {
     /// The reason to report if the entry is not acknowledged in time.
     pub because: Hindrance,
     pub posting: Posting,
-    /// Set if a recall carries the same news.
+    /// Set if a recall carries the same revocations.
     pub recall: Option<Recalling>,
 }
 
@@ -41,7 +43,7 @@ pub struct Telling {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Recalling {
     pub posting: Posting,
-    /// Whether the peer takes no entry of ours, but may well answer the recall in time.
+    /// Whether the peer accepts no entry of ours, but may well answer the recall in time.
     pub awaits_receipt: bool,
 }
 
@@ -64,6 +66,16 @@ impl Posting {
     }
 }
 
+impl From<PostOutcome> for Posting {
+    fn from(outcome: PostOutcome) -> Self {
+        match outcome {
+            PostOutcome::Stored => Self::Stored,
+            PostOutcome::Failed => Self::Refused,
+        }
+    }
+}
+
+/// A command's reply that waits for deliveries.
 struct Wait {
     ticket: Ticket,
     output: AnyOutput,
@@ -71,13 +83,15 @@ struct Wait {
     deadline: Duration,
 }
 
-/// The stored copies that are handed out together with live values, as grants and selectors with
-/// the reason for the read.
+/// The stored copies that a reply returns together with live values. They count as used only if it
+/// succeeds.
 pub struct Copies {
+    /// Each copy's grant, and the index of its selector there.
     pub counted: Vec<(GrantId, u16)>,
     pub reason: String,
 }
 
+/// A `Get` command that waits for live values.
 struct Get {
     ticket: Ticket,
     views: Vec<Option<FieldView>>,
@@ -89,7 +103,9 @@ struct Get {
 /// A live read under way.
 #[derive(Clone, Debug)]
 pub struct LiveRead {
+    /// The id of the command that waits for it.
     pub get: u64,
+    /// The position of its value in that command's reply.
     pub index: usize,
     pub relationship: RelationshipId,
     pub grant: GrantId,
@@ -98,7 +114,7 @@ pub struct LiveRead {
     pub path: String,
 }
 
-/// All answers that wait.
+/// All replies that wait.
 #[derive(Default)]
 pub struct Waits {
     waits: Vec<Wait>,
@@ -108,59 +124,52 @@ pub struct Waits {
 }
 
 impl Waits {
-    /// Answers once all connected peers have acknowledged their entry, or at the deadline.
+    /// Replies once all connected peers have acknowledged their entry, or at the deadline.
     pub fn tell(
         &mut self,
         tx: &mut Tx<'_>,
         ticket: Ticket,
         output: AnyOutput,
-        telling: Vec<Telling>,
+        deliveries: Vec<Telling>,
     ) {
-        let told: Vec<_> = telling
-            .into_iter()
-            .map(|telling| (telling, Delivery::Queued))
-            .collect();
-        let wait = Wait {
+        let reply = Wait {
             ticket,
             output,
-            told,
+            told: deliveries
+                .into_iter()
+                .map(|pending| (pending, Delivery::Queued))
+                .collect(),
             deadline: tx.now.running + TOLD_DEADLINE,
         };
-        if wait.is_over() {
-            wait.reply(tx);
+        if reply.is_over() {
+            reply.reply(tx);
         } else {
-            self.waits.push(wait);
+            self.waits.push(reply);
         }
     }
 
     /// Records that a peer has acknowledged our log up to `through`.
     pub fn arrived(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId, through: u64) {
-        for wait in &mut self.waits {
-            for (telling, delivery) in &mut wait.told {
-                if telling.relationship == relationship
-                    && telling.sequence.is_some_and(|sequence| sequence <= through)
-                {
-                    *delivery = Delivery::Delivered;
-                }
+        for (pending, delivery) in self.deliveries_to(relationship) {
+            if pending.sequence.is_some_and(|sequence| sequence <= through) {
+                *delivery = Delivery::Delivered;
             }
         }
         self.reply_to(tx, Wait::is_over);
     }
 
-    /// The peers for whom a reply waits that a post is written.
+    /// The peers for which a reply waits until a post is written.
     #[must_use]
     pub fn awaiting_posts(&self) -> Vec<RelationshipId> {
-        let told = self
-            .waits
+        self.waits
             .iter()
-            .flat_map(|wait| &wait.told)
-            .map(|(telling, _)| telling);
-        told.filter(|telling| telling.posting == Posting::Awaited)
-            .map(|telling| telling.relationship)
+            .flat_map(|reply| &reply.told)
+            .filter(|(pending, _)| pending.posting == Posting::Awaited)
+            .map(|(pending, _)| pending.relationship)
             .collect()
     }
 
-    /// Moves on the replies that wait for a post to this peer, and are at the stage `from`.
+    /// Moves the replies that wait for a post to this peer from one stage to the next.
     pub fn advance(
         &mut self,
         tx: &mut Tx<'_>,
@@ -168,9 +177,9 @@ impl Waits {
         from: Posting,
         to: Posting,
     ) {
-        for (telling, delivery) in self.waits.iter_mut().flat_map(|wait| &mut wait.told) {
-            if telling.relationship == relationship && telling.posting == from {
-                telling.posting = to;
+        for (pending, delivery) in self.deliveries_to(relationship) {
+            if pending.posting == from {
+                pending.posting = to;
                 if to == Posting::Stored {
                     *delivery = Delivery::Kept.max(*delivery);
                 }
@@ -187,13 +196,12 @@ impl Waits {
         from: Posting,
         to: Posting,
     ) {
-        for (recall, delivery) in self
-            .recalls_to(relationship)
-            .filter(|(recall, _)| recall.posting == from)
-        {
-            recall.posting = to;
-            if to == Posting::Stored {
-                *delivery = Delivery::Kept.max(*delivery);
+        for (recall, delivery) in self.recalls_to(relationship) {
+            if recall.posting == from {
+                recall.posting = to;
+                if to == Posting::Stored {
+                    *delivery = Delivery::Kept.max(*delivery);
+                }
             }
         }
         self.reply_to(tx, Wait::is_over);
@@ -201,36 +209,40 @@ impl Waits {
 
     /// Records a peer's receipt of all that we have recalled.
     pub fn recalled(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId) {
-        self.recalls_to(relationship)
-            .for_each(|(_, delivery)| *delivery = Delivery::Delivered);
+        for (_, delivery) in self.recalls_to(relationship) {
+            *delivery = Delivery::Delivered;
+        }
         self.reply_to(tx, Wait::is_over);
+    }
+
+    fn deliveries_to(
+        &mut self,
+        relationship: RelationshipId,
+    ) -> impl Iterator<Item = &mut (Telling, Delivery)> {
+        self.waits
+            .iter_mut()
+            .flat_map(|reply| &mut reply.told)
+            .filter(move |(pending, _)| pending.relationship == relationship)
     }
 
     fn recalls_to(
         &mut self,
         relationship: RelationshipId,
     ) -> impl Iterator<Item = (&mut Recalling, &mut Delivery)> {
-        let told = self.waits.iter_mut().flat_map(|wait| &mut wait.told);
-        let to_peer = told.filter(move |(telling, _)| telling.relationship == relationship);
-        to_peer.filter_map(|(telling, delivery)| Some((telling.recall.as_mut()?, delivery)))
+        self.deliveries_to(relationship)
+            .filter_map(|(pending, delivery)| Some((pending.recall.as_mut()?, delivery)))
     }
 
-    /// Stops waiting for a peer that disconnected.
+    /// Stops waiting for a peer that disconnected, and fails the live reads from it.
     pub fn gone(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId) {
-        for wait in &mut self.waits {
-            for (telling, _) in wait
-                .told
-                .iter_mut()
-                .filter(|(telling, _)| telling.relationship == relationship)
-            {
-                telling.sequence = None;
-                if telling.because == Hindrance::Unanswered {
-                    telling.because = Hindrance::Offline;
-                }
+        for (pending, _) in self.deliveries_to(relationship) {
+            pending.sequence = None;
+            if pending.because == Hindrance::Unanswered {
+                pending.because = Hindrance::Offline;
             }
         }
-
         self.reply_to(tx, Wait::is_over);
+
         let lost: Vec<[u8; 16]> = self
             .reads
             .iter()
@@ -249,10 +261,10 @@ impl Waits {
         }
     }
 
-    fn reply_to(&mut self, tx: &mut Tx<'_>, which: impl Fn(&Wait) -> bool) {
-        self.waits
-            .extract_if(.., |wait| which(wait))
-            .for_each(|wait| wait.reply(tx));
+    fn reply_to(&mut self, tx: &mut Tx<'_>, is_due: impl Fn(&Wait) -> bool) {
+        for reply in self.waits.extract_if(.., |reply| is_due(reply)) {
+            reply.reply(tx);
+        }
     }
 
     /// Registers a command that reads several values, some of them live. Returns its id.
@@ -266,17 +278,15 @@ impl Waits {
     ) -> u64 {
         let id = self.next_get;
         self.next_get += 1;
-        let deadline = tx.now.running + READ_DEADLINE;
-        self.gets.insert(
-            id,
-            Get {
-                ticket,
-                views,
-                copies,
-                peer: peer.to_owned(),
-                deadline,
-            },
-        );
+
+        let get = Get {
+            ticket,
+            views,
+            copies,
+            peer: peer.to_owned(),
+            deadline: tx.now.running + READ_DEADLINE,
+        };
+        self.gets.insert(id, get);
         id
     }
 
@@ -294,8 +304,8 @@ impl Waits {
             .cloned()
     }
 
-    /// Fills in the value of a live read. If that completes its command, returns the peer and the
-    /// stored copies that were handed out with it, which count as used only now.
+    /// Fills in the value of a live read. If that completes its command, it replies, and returns
+    /// the peer and the stored copies in the reply, which count as used only now.
     pub fn served(
         &mut self,
         tx: &mut Tx<'_>,
@@ -310,12 +320,8 @@ impl Waits {
         }
 
         let get = self.gets.remove(&read.get)?;
-        tx.reply(
-            get.ticket,
-            Ok(command::Get::output(
-                get.views.into_iter().flatten().collect(),
-            )),
-        );
+        let views = get.views.into_iter().flatten().collect();
+        tx.reply(get.ticket, Ok(command::Get::output(views)));
         Some((read.relationship, get.copies))
     }
 
@@ -326,6 +332,7 @@ impl Waits {
         }
     }
 
+    /// Refuses the command that a live read belongs to, and forgets its other reads.
     fn fail(&mut self, tx: &mut Tx<'_>, read: &LiveRead, refusal: Refusal) {
         if let Some(get) = self.gets.remove(&read.get) {
             tx.reply(get.ticket, Err(refusal));
@@ -336,14 +343,14 @@ impl Waits {
     /// Answers the commands whose deadline has passed.
     pub fn tick(&mut self, tx: &mut Tx<'_>) {
         let running = tx.now.running;
-        self.reply_to(tx, |wait| wait.deadline <= running);
-        let late: Vec<u64> = self
+        self.reply_to(tx, |reply| reply.deadline <= running);
+        let timed_out: Vec<u64> = self
             .gets
             .iter()
             .filter(|(_, get)| get.deadline <= running)
             .map(|(id, _)| *id)
             .collect();
-        for id in late {
+        for id in timed_out {
             if let Some(get) = self.gets.remove(&id) {
                 tx.reply(get.ticket, Err(Refusal::NoLiveAnswer { peer: get.peer }));
             }
@@ -354,48 +361,59 @@ impl Waits {
     /// When the next answer is due.
     #[must_use]
     pub fn next_at(&self) -> Option<Duration> {
-        let waits = self.waits.iter().map(|wait| wait.deadline);
-        waits
-            .chain(self.gets.values().map(|get| get.deadline))
-            .min()
+        let replies = self.waits.iter().map(|reply| reply.deadline);
+        let gets = self.gets.values().map(|get| get.deadline);
+        replies.chain(gets).min()
+    }
+}
+
+impl Telling {
+    /// Whether no acknowledgement, post or receipt can still arrive in time.
+    fn is_settled(&self) -> bool {
+        let is_recall_settled = self
+            .recall
+            .is_none_or(|recall| recall.posting.is_over() && !recall.awaits_receipt);
+        self.sequence.is_none() && self.posting.is_over() && is_recall_settled
+    }
+
+    /// What a reply says of this delivery, which has reached `state`.
+    fn into_status(self, state: Delivery) -> DeliveryStatus {
+        let post_stage = match self.recall {
+            Some(recall) => recall.posting,
+            None => self.posting,
+        };
+        let is_market_at_fault =
+            post_stage == Posting::Refused && self.because == Hindrance::Offline;
+        let because = match state {
+            Delivery::Queued if is_market_at_fault => Some(Hindrance::Market),
+            Delivery::Queued | Delivery::Kept => Some(self.because),
+            Delivery::Delivered | Delivery::Confirmed => None,
+        };
+        DeliveryStatus {
+            peer: self.peer,
+            state,
+            because,
+        }
     }
 }
 
 impl Wait {
+    /// Whether waiting longer would not change the reply.
     fn is_over(&self) -> bool {
-        let is_settled = |telling: &Telling| {
-            let is_recall_over = telling
-                .recall
-                .is_none_or(|recall| recall.posting.is_over() && !recall.awaits_receipt);
-            telling.sequence.is_none() && telling.posting.is_over() && is_recall_over
-        };
         self.told
             .iter()
-            .all(|(telling, delivery)| *delivery == Delivery::Delivered || is_settled(telling))
+            .all(|(pending, delivery)| *delivery == Delivery::Delivered || pending.is_settled())
     }
 
     fn reply(self, tx: &mut Tx<'_>) {
-        let told = self.told.into_iter().map(|(telling, state)| {
-            let is_refused = telling
-                .recall
-                .map_or(telling.posting, |recall| recall.posting)
-                == Posting::Refused;
-            let because = match state {
-                Delivery::Queued if is_refused && telling.because == Hindrance::Offline => {
-                    Some(Hindrance::Market)
-                }
-                Delivery::Queued | Delivery::Kept => Some(telling.because),
-                Delivery::Delivered | Delivery::Confirmed => None,
-            };
-            DeliveryStatus {
-                peer: telling.peer,
-                state,
-                because,
-            }
-        });
+        let statuses = self
+            .told
+            .into_iter()
+            .map(|(pending, state)| pending.into_status(state))
+            .collect();
         tx.effect(Effect::Reply {
             ticket: self.ticket,
-            outcome: Ok((self.output, told.collect())),
+            outcome: Ok((self.output, statuses)),
         });
     }
 }

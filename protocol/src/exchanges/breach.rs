@@ -1,5 +1,5 @@
-//! Breach notices: a holder tells each lender which of its loans may have leaked, and the lender
-//! stores the notice.
+//! Breach notices: a holder notifies each lender of the grants whose values may have leaked, and
+//! the lender stores the notice.
 
 use serde::{Deserialize, Serialize};
 
@@ -34,11 +34,15 @@ pub const KEPT_MAX: usize = 16;
 /// the next page.
 #[derive(Clone, Debug, Default)]
 pub struct Tell {
+    /// What may have leaked.
     pub selectors: Vec<Selector>,
-    /// Loans that ended before this time are not affected.
+    /// Grants that ended before this time are not affected.
     pub since: Option<Timestamp>,
+    /// What happened, for the lenders to read.
     pub text: String,
+    /// Whether to only list the affected peers, and send nothing.
     pub dry_run: bool,
+    /// The cursor that the previous page returned.
     pub after: Option<RelationshipId>,
 }
 
@@ -55,17 +59,17 @@ impl Task for Tell {
         let page = Relationship::page(tx, self.after, AT_ONCE)?;
         let mut names = Vec::new();
         for peer in &page {
-            let touched = self.touched(tx, peer.id)?;
-            if !touched.is_empty() {
+            let affected = self.touched(tx, peer.id)?;
+            if !affected.is_empty() {
                 names.push(peer.petname.clone());
             }
             if self.dry_run {
                 continue;
             }
 
-            for some in touched.chunks(SELECTORS_MAX) {
+            for chunk in affected.chunks(SELECTORS_MAX) {
                 let notice = Notice::Breach {
-                    touched: some.to_vec(),
+                    touched: chunk.to_vec(),
                     since: self.since,
                     text: self.text.clone(),
                 };
@@ -78,31 +82,30 @@ impl Task for Tell {
 }
 
 impl Tell {
+    /// The selectors held from this peer that may have leaked, each as its grant and index.
     fn touched(&self, tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<(GrantId, u16)>> {
-        let mut touched = Vec::new();
-        for grant in Grant::with(tx, peer)?
-            .iter()
-            .filter(|grant| !grant.is_ours() && grant.mode != Mode::Give)
-        {
-            for (place, lent) in (0..).zip(&grant.selectors) {
+        let mut affected = Vec::new();
+        for grant in Grant::with(tx, peer)? {
+            if grant.is_ours() || grant.mode == Mode::Give {
+                continue;
+            }
+
+            for (index, lent) in (0..).zip(&grant.selectors) {
                 // A revocation can arrive late, and the copy was here until it was dropped.
-                let end = lent
-                    .taken_back
-                    .or(grant.ended_at())
-                    .map(|end| Some(end).max(grant.purged_at));
-                if end.is_none_or(|end| end >= self.since)
-                    && self
-                        .selectors
-                        .iter()
-                        .any(|one| overlap(one, &lent.selector))
-                {
-                    touched.push((grant.id, place));
+                let ended_at = lent.taken_back.or(grant.ended_at());
+                let was_held = ended_at.is_none() || ended_at.max(grant.purged_at) >= self.since;
+                let is_named = self
+                    .selectors
+                    .iter()
+                    .any(|selector| overlap(selector, &lent.selector));
+                if was_held && is_named {
+                    affected.push((grant.id, index));
                 }
             }
         }
 
-        touched.sort();
-        Ok(touched)
+        affected.sort();
+        Ok(affected)
     }
 }
 
@@ -111,8 +114,11 @@ impl Tell {
 pub struct Breach {
     /// When it arrived.
     pub at: Timestamp,
+    /// When the breach began, if the holder knows.
     pub since: Option<Timestamp>,
+    /// The holder's description of it.
     pub text: String,
+    /// The selectors of our grants that may have leaked.
     pub touched: Vec<(GrantId, Selector)>,
     /// Whether the person has dealt with it.
     pub is_done: bool,
@@ -124,7 +130,7 @@ fn prefix(peer: RelationshipId) -> Key {
     Key::table(Table::Breaches).and(peer.as_bytes())
 }
 
-/// Stores a peer's notice, limited to our loans to that peer. A repeated notice is stored once.
+/// Stores a peer's notice, limited to our grants to that peer. A repeated notice is stored once.
 pub(crate) fn heard(tx: &mut Tx<'_>, peer: &Relationship, notice: &Notice) -> StoreResult<()> {
     let Notice::Breach {
         touched: named,
@@ -135,23 +141,28 @@ pub(crate) fn heard(tx: &mut Tx<'_>, peer: &Relationship, notice: &Notice) -> St
         return Ok(());
     };
 
-    let mut touched = Vec::new();
-    for (id, place) in named {
-        let grant = Grant::find_as(tx, peer.id, *id, Direction::Given)?;
-        touched.extend(grant.and_then(|grant| Some((*id, grant.lent(*place)?.selector.clone()))));
+    let mut affected = Vec::new();
+    for (id, index) in named {
+        if let Some(grant) = Grant::find_as(tx, peer.id, *id, Direction::Given)?
+            && let Some(lent) = grant.lent(*index)
+        {
+            affected.push((*id, lent.selector.clone()));
+        }
     }
 
-    let kept = tx.scan::<Breach>(&prefix(peer.id), None, KEPT_MAX)?;
-    if touched.is_empty()
-        || kept
-            .iter()
-            .any(|(_, one)| !one.is_done && (&one.touched, &one.text) == (&touched, text))
-    {
+    let stored = tx.scan::<Breach>(&prefix(peer.id), None, KEPT_MAX)?;
+    let is_repeated = stored
+        .iter()
+        .any(|(_, other)| !other.is_done && other.touched == affected && other.text == *text);
+    if affected.is_empty() || is_repeated {
         return Ok(());
     }
 
-    if let Some((oldest, _)) = kept.iter().min_by_key(|(_, one)| (!one.is_done, one.at))
-        && kept.len() == KEPT_MAX
+    // The oldest notice that was dealt with is evicted first.
+    if stored.len() == KEPT_MAX
+        && let Some((oldest, _)) = stored
+            .iter()
+            .min_by_key(|(_, other)| (!other.is_done, other.at))
     {
         tx.delete(oldest);
     }
@@ -163,7 +174,7 @@ pub(crate) fn heard(tx: &mut Tx<'_>, peer: &Relationship, notice: &Notice) -> St
         at,
         since: since.filter(|since| *since <= at),
         text: text.clone(),
-        touched,
+        touched: affected,
         is_done: false,
     };
     tx.put(&prefix(peer.id).and(&id), &breach);
@@ -175,6 +186,7 @@ fn shown(id: [u8; 16]) -> String {
     hex(&id[..4])
 }
 
+/// When the newest notice of this peer arrived.
 pub(crate) fn last(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Option<Timestamp>> {
     Ok(tx
         .scan::<Breach>(&prefix(peer), None, KEPT_MAX)?
@@ -186,8 +198,11 @@ pub(crate) fn last(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Option<Time
 /// A notice as people see it.
 #[derive(Debug)]
 pub struct View {
+    /// Its id, as eight hexadecimal digits.
     pub id: String,
+    /// The petname of the peer that sent it.
     pub peer: String,
+    /// The notice.
     pub breach: Breach,
     /// The affected selectors that are still lent to that peer.
     pub still_lent: Vec<Selector>,
@@ -205,24 +220,24 @@ impl Task for List {
         let all = tx.scan_all::<Breach>(&Key::table(Table::Breaches))?;
         // A peer chooses how many grants there are to read, so they are read once for all its
         // notices.
-        for notices in all.chunk_by(|(one, _), (next, _)| one.sixteen(0) == next.sixteen(0)) {
-            let peer = Relationship::load(tx, RelationshipId::from_bytes(notices[0].0.sixteen(0)))?;
+        for notices in all.chunk_by(|(a, _), (b, _)| a.first_id() == b.first_id()) {
+            let (first_key, _) = &notices[0];
+            let peer = Relationship::load(tx, first_key.relationship_id())?;
             let mut lent = Vec::new();
-            for grant in Grant::open_with(tx, peer.id)?
-                .iter()
-                .filter(|grant| grant.is_lending(tx.wall()))
-            {
-                lent.extend(grant.selectors_at(&grant.live_selectors()));
+            for grant in Grant::open_with(tx, peer.id)? {
+                if grant.is_lending(tx.wall()) {
+                    lent.extend(grant.selectors_at(&grant.live_selectors()));
+                }
             }
 
             for (key, breach) in notices {
-                let is_touched = |one: &&Selector| {
+                let is_affected = |selector: &&Selector| {
                     breach
                         .touched
                         .iter()
-                        .any(|(_, touched)| overlap(one, touched))
+                        .any(|(_, affected)| overlap(selector, affected))
                 };
-                let still_lent = lent.iter().filter(is_touched).cloned().collect();
+                let still_lent = lent.iter().filter(is_affected).cloned().collect();
                 let breach = breach.clone();
                 views.push(View {
                     id: shown(key.last_id()),
@@ -250,17 +265,13 @@ impl Task for Done {
         let found = all
             .into_iter()
             .find(|(key, _)| shown(key.last_id()) == self.0);
-        let (key, breach) = found.ok_or(Refusal::NoSuchCase {
+        let (key, mut breach) = found.ok_or(Refusal::NoSuchCase {
             id: self.0,
             verb: "breaches".to_owned(),
         })?;
-        tx.put(
-            &key,
-            &Breach {
-                is_done: true,
-                ..breach
-            },
-        );
+
+        breach.is_done = true;
+        tx.put(&key, &breach);
         Ok(())
     }
 }

@@ -1,9 +1,9 @@
 //! A person's other devices, such as a phone and a computer (`docs/PROTOCOL.md` §29.2).
 //!
-//! Two devices are ordinary peers, each with its own home and its own loans. They are linked once
-//! the person has marked the relationship on both, and each has said so. Each then shows the other
-//! its details and a list of its loans, and takes a loan back when the other asks. Nothing else
-//! follows from a link, and no entry can mark a relationship.
+//! Two devices are ordinary peers, each with its own home and its own grants. They are linked once
+//! the person has marked the relationship on both, and each has announced that. Each then shows the
+//! other its details and a list of its grants, and revokes a grant when the other asks. Nothing
+//! else follows from a link, and no entry can mark a relationship.
 //!
 //! `Waiting -> Linked -> Blocked`. The end of the relationship blocks a device for good, and so
 //! does a restore on either side, since a thief may have made it.
@@ -48,9 +48,11 @@ use crate::{
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumString, IntoStaticStr)]
 #[strum(serialize_all = "snake_case")]
 pub enum LinkState {
-    /// The other side has not said that it is a device of the same person.
+    /// The other side has not announced that it is a device of the same person.
     Waiting,
+    /// Both sides have marked each other.
     Linked,
+    /// The link has ended for good.
     Blocked,
 }
 
@@ -62,7 +64,7 @@ impl LinkState {
     }
 }
 
-/// What one device tells another.
+/// The body of an entry between two devices.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum DeviceEntry {
     /// The writer's person has marked the reader as a device.
@@ -70,8 +72,11 @@ pub enum DeviceEntry {
     /// The payload is a [`DeviceState`], which replaces the one before. It is left out once a newer
     /// one exists.
     State,
-    /// The reader is asked to take back a loan that it has listed.
-    TakeBack { grant: GrantId },
+    /// The reader is asked to revoke a grant that it has listed.
+    TakeBack {
+        /// The grant to revoke.
+        grant: GrantId,
+    },
 }
 
 /// The row of a relationship that our person has marked.
@@ -83,15 +88,15 @@ struct DeviceRow {
     sent: Option<(Hash, u64)>,
     /// What it last showed, and when that came.
     theirs: Option<(DeviceState, Timestamp)>,
-    /// Its loans that we have asked it to take back, for as long as it lists them.
+    /// Its grants that we have asked it to revoke, for as long as it lists them.
     requested: Vec<GrantId>,
     is_blocked_here: bool,
     /// The fields of the details that we had when we last looked.
     ours: Vec<String>,
-    /// The details that we have removed, and when. What the device wrote before that is not kept
+    /// The details that we have removed, and when. What the device wrote before that is not stored
     /// here.
     removed: Vec<(String, Timestamp)>,
-    /// Which loans of `theirs` have not reached their holders, or whose end has not.
+    /// Which of the grants in its state have not reached their holders, or whose end has not.
     undelivered: Vec<UndeliveredLoan>,
 }
 
@@ -102,20 +107,18 @@ impl DeviceRow {
         tx.get(&Key::device(id))
     }
 
+    /// Loads all marked relationships, each with its row.
     fn all(tx: &Tx<'_>) -> StoreResult<Vec<(Relationship, Self)>> {
-        let rows = tx
-            .scan_all::<Self>(&Key::table(Table::Devices))?
-            .into_iter();
-        rows.map(|(key, row)| {
-            Ok((
-                Relationship::load(tx, RelationshipId::from_bytes(key.sixteen(0)))?,
-                row,
-            ))
-        })
-        .collect()
+        let mut devices = Vec::new();
+        for (key, row) in tx.scan_all::<Self>(&Key::table(Table::Devices))? {
+            let peer = Relationship::load(tx, key.relationship_id())?;
+            devices.push((peer, row));
+        }
+        Ok(devices)
     }
 
     fn state(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<LinkState> {
+        // A restore on either side begins a new log.
         let has_first_logs =
             log::own(tx, peer)?.log == peer.my_log && log::theirs(tx, peer)?.log == peer.their_log;
         Ok(match peer.state {
@@ -136,23 +139,40 @@ impl DeviceRow {
     /// Notes the details that we have removed since the last look, and drops the device's values of
     /// them.
     fn follow_removals(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StoreResult<()> {
-        let ours = Vec::from_iter(state::details(tx)?.into_iter().map(|detail| detail.field));
-        let former = std::mem::replace(&mut self.ours, ours);
-        if former == self.ours {
+        let fields = state::details(tx)?
+            .into_iter()
+            .map(|detail| detail.field)
+            .collect();
+        let former_fields = std::mem::replace(&mut self.ours, fields);
+        if former_fields == self.ours {
             return Ok(());
         }
 
-        for field in former
-            .into_iter()
-            .filter(|field| !self.ours.contains(field))
-        {
+        for field in former_fields {
+            if self.ours.contains(&field) {
+                continue;
+            }
+
+            if let Some((state, _)) = &mut self.theirs {
+                state.details.retain(|detail| detail.field != field);
+            }
             self.removed.retain(|(other, _)| *other != field);
-            self.theirs
-                .iter_mut()
-                .for_each(|(state, _)| state.details.retain(|detail| detail.field != field));
             self.removed.push((field, tx.wall()));
         }
         self.save_shredding(tx, id)
+    }
+
+    /// Takes over the state that the device sent, without the details that we have removed since it
+    /// wrote them.
+    fn set_their_state(&mut self, mut state: DeviceState, now: Timestamp) {
+        for (field, removed_at) in &self.removed {
+            state
+                .details
+                .retain(|detail| detail.field != *field || *removed_at < detail.at);
+        }
+        self.requested
+            .retain(|grant| state.loans.iter().any(|listed| listed.grant == *grant));
+        self.theirs = Some((state, now));
     }
 
     /// Saves a row that has lost values, which then go from the store's old bytes too.
@@ -168,31 +188,31 @@ pub fn state_sent_in(
     peer: &Relationship,
     entry: (LogId, u64),
 ) -> StoreResult<Option<bool>> {
-    let is_sent = |row: &DeviceRow| {
-        row.sent
-            .is_some_and(|(_, sequence)| (peer.my_log, sequence) == entry)
+    let Some(row) = DeviceRow::of(tx, peer.id)? else {
+        return Ok(None);
     };
-    DeviceRow::of(tx, peer.id)?
-        .filter(is_sent)
-        .map(|row| Ok(row.state(tx, peer)? == LinkState::Linked))
-        .transpose()
+    let sent_in = row.sent.map(|(_, sequence)| (peer.my_log, sequence));
+    if sent_in != Some(entry) {
+        return Ok(None);
+    }
+    Ok(Some(row.state(tx, peer)? == LinkState::Linked))
 }
 
-/// Follows our own end of a relationship. A device's loans stay listed, since its owner may have
+/// Handles our own end of a relationship. A device's grants stay listed, since its owner may have
 /// lost it.
 pub(crate) fn blocked_here(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
     let Some(mut row) = DeviceRow::of(tx, peer.id)? else {
         return Ok(());
     };
     row.withdraw(tx, peer);
-    row.theirs
-        .iter_mut()
-        .for_each(|(state, _)| state.details.clear());
+    if let Some((state, _)) = &mut row.theirs {
+        state.details.clear();
+    }
     row.is_blocked_here = true;
     row.save_shredding(tx, peer.id)
 }
 
-/// Follows the peer's end of a relationship. This may be the lost device, so it keeps nothing of
+/// Handles the peer's end of a relationship. This may be the lost device, so it retains nothing of
 /// the other.
 pub(crate) fn blocked_there(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
     let Some(mut row) = DeviceRow::of(tx, peer.id)? else {
@@ -232,42 +252,29 @@ impl EntryHandler for DeviceEntry {
     }
 
     fn apply(
-        said: &Authorized<Self>,
+        entry: &Authorized<Self>,
         (): (),
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
         let mut row = DeviceRow::of(tx, peer.id)?.unwrap_or_default();
-        match (said.body(), said.payload()) {
+        match (entry.body(), entry.payload()) {
             (Self::TakeBack { grant }, _) => return take_back_for_device(tx, *grant),
             (Self::State, None) => return Ok(()),
             (Self::State, Some(payload)) => {
                 let state = DeviceState::decode(payload)
                     .ok()
                     .filter(DeviceState::is_within_limits);
-                let mut state = state.ok_or(Misbehaviour::Malformed)?;
-                state.details.retain(|it| {
-                    row.removed
-                        .iter()
-                        .all(|(field, at)| *field != it.field || *at < it.at)
-                });
-                row.requested
-                    .retain(|grant| state.loans.iter().any(|loan| loan.grant == *grant));
-                row.undelivered = said
-                    .extras()
-                    .get::<UndeliveredLoans>()
-                    .unwrap_or_default()
-                    .0;
-                row.theirs = Some((state, tx.wall()));
+                let state = state.ok_or(Misbehaviour::Malformed)?;
+                let UndeliveredLoans(undelivered) = entry.extras().get().unwrap_or_default();
+                row.set_their_state(state, tx.wall());
+                row.undelivered = undelivered;
                 row.save_shredding(tx, peer.id)?;
             }
-            (Self::Marked, _) => tx.put(
-                &Key::device(peer.id),
-                &DeviceRow {
-                    is_marked_there: true,
-                    ..row
-                },
-            ),
+            (Self::Marked, _) => {
+                row.is_marked_there = true;
+                tx.put(&Key::device(peer.id), &row);
+            }
         }
 
         watch_event::of_peer(tx, peer, "device");
@@ -283,8 +290,7 @@ impl EntryHandler for DeviceEntry {
     }
 }
 
-/// Takes back a loan as if our person had asked here. One that has ended meanwhile is left as it
-/// is.
+/// Revokes a grant as if our person had asked here. One that has ended meanwhile is left as it is.
 fn take_back_for_device(tx: &mut Tx<'_>, id: GrantId) -> StepResult<()> {
     let Some((holder, mut grant)) = state::lent(tx)?
         .into_iter()
@@ -293,10 +299,10 @@ fn take_back_for_device(tx: &mut Tx<'_>, id: GrantId) -> StepResult<()> {
         return Ok(());
     };
 
-    let places = grant.live_selectors();
-    take_back(tx, &holder, &mut grant, &places)?;
-    let places = places.into_iter().map(usize::from).collect();
-    grant_history::of_selectors(tx, &holder, "revoked", &grant, &places, tx.wall());
+    let indexes = grant.live_selectors();
+    take_back(tx, &holder, &mut grant, &indexes)?;
+    let indexes = indexes.into_iter().map(usize::from).collect();
+    grant_history::of_selectors(tx, &holder, "revoked", &grant, &indexes, tx.wall());
     tx.note(Note::Ended(holder.id));
     Ok(())
 }

@@ -4,7 +4,7 @@
 //! The node does all HTTP. It asks [`Postings`] what to post and answers with [`Posted`], and it
 //! reads the boxes of [`ChoiceBoxes`] and passes what they hold to
 //! [`crate::step::command::TakeChoice`]. The wishes of boards stay in its memory. The cases that
-//! both sides keep, a wish at a company and a following, are here too.
+//! both sides store, a wish at a company and a following, are here too.
 
 mod choosing;
 mod entries;
@@ -52,12 +52,15 @@ const CHOSEN_SHOWN_MAX: usize = 1_000;
 /// An offer as its seller sees it.
 #[derive(Clone, Debug)]
 pub struct OwnView {
+    /// Our own id for it.
     pub id: OfferId,
+    /// What is offered.
     pub offer: Offer,
     /// The wish that it answers, if it is a quote.
     pub wish: Option<IntentId>,
     /// The customer whose wish that is.
     pub peer: Option<String>,
+    /// The relationship with that customer.
     pub person: Option<RelationshipId>,
     /// Whether that customer has acknowledged all that we sent them, and so this quote or its
     /// withdrawal.
@@ -75,32 +78,26 @@ pub struct OwnView {
 /// Somebody who chose an offer. They may not have lent anything yet.
 #[derive(Clone, Debug)]
 pub struct ChosenBy {
+    /// Their petname.
     pub peer: String,
+    /// The relationship with them.
     pub person: RelationshipId,
+    /// When their choice arrived.
     pub at: Timestamp,
 }
 
 fn view(tx: &Tx<'_>, own: OwnOffer) -> StoreResult<OwnView> {
     let mut chosen_by = Vec::new();
     for (person, at) in own.chosen_by(tx, CHOSEN_SHOWN_MAX)? {
-        chosen_by.extend(Relationship::find(tx, person)?.map(|peer| ChosenBy {
-            peer: peer.petname,
-            person,
-            at,
-        }));
-    }
-
-    chosen_by.sort_by_key(|one| std::cmp::Reverse(one.at));
-    let mut markets: Vec<(MarketUrl, bool)> = Vec::new();
-    for place in own.outgoing.iter().flat_map(|outgoing| &outgoing.places) {
-        match markets
-            .iter_mut()
-            .find(|(market, _)| *market == place.market)
-        {
-            Some((_, has)) => *has &= place.is_posted,
-            None => markets.push((place.market.clone(), place.is_posted)),
+        if let Some(peer) = Relationship::find(tx, person)? {
+            chosen_by.push(ChosenBy {
+                peer: peer.petname,
+                person,
+                at,
+            });
         }
     }
+    chosen_by.sort_by_key(|chooser| std::cmp::Reverse(chooser.at));
 
     let (wish, peer) = match own.audience {
         Audience::Everybody => (None, None),
@@ -112,9 +109,11 @@ fn view(tx: &Tx<'_>, own: OwnOffer) -> StoreResult<OwnView> {
         } => (Some(shown), Relationship::find(tx, relationship)?),
     };
 
-    let is_delivered = peer
-        .as_ref()
-        .map_or(Ok(false), |peer| following::has_all(tx, peer))?;
+    let is_delivered = match &peer {
+        Some(peer) => following::has_all(tx, peer)?,
+        None => false,
+    };
+    let markets = posted_by_market(&own);
     let (person, peer) = peer.map(|peer| (peer.id, peer.petname)).unzip();
     let ended = own.ending(tx.wall());
     let takes_terms = matches!(own.audience, Audience::Peer { terms: Some(_), .. });
@@ -132,11 +131,30 @@ fn view(tx: &Tx<'_>, own: OwnOffer) -> StoreResult<OwnView> {
     })
 }
 
+fn to_views(tx: &Tx<'_>, offers: Vec<OwnOffer>) -> StoreResult<Vec<OwnView>> {
+    offers.into_iter().map(|own| view(tx, own)).collect()
+}
+
+/// The markets that an offer's post is for, each with whether all its postings there are done.
+fn posted_by_market(own: &OwnOffer) -> Vec<(MarketUrl, bool)> {
+    let mut markets: Vec<(MarketUrl, bool)> = Vec::new();
+    for destination in own.outgoing.iter().flat_map(|outgoing| &outgoing.places) {
+        match markets
+            .iter_mut()
+            .find(|(market, _)| *market == destination.market)
+        {
+            Some((_, is_posted)) => *is_posted &= destination.is_posted,
+            None => markets.push((destination.market.clone(), destination.is_posted)),
+        }
+    }
+    markets
+}
+
 /// Publishes a standing offer to followers, and at the markets where we sell. It replaces the one
 /// with the same name.
 ///
-/// Here and for quotes the engine sets `issued`, and fills empty `terms` with the ready sets that
-/// the company accepts.
+/// Here and for quotes the engine sets `issued`, and fills empty `terms` with the predefined sets
+/// that the company accepts.
 #[derive(Debug)]
 pub struct Publish(pub Offer);
 
@@ -150,11 +168,11 @@ impl Task for Publish {
 
         let mut own = OwnOffer::new(tx, self.0, Audience::Everybody, Timestamp::default())?;
         let standing = OwnOffer::standing(tx)?;
-        let full = standing.len() >= STANDING_MAX;
+        let is_full = standing.len() >= STANDING_MAX;
         let former = standing
             .into_iter()
-            .find(|one| one.offer.name == own.offer.name);
-        if former.is_none() && full {
+            .find(|other| other.offer.name == own.offer.name);
+        if former.is_none() && is_full {
             return Err(Refusal::TooManyOffers {
                 most: STANDING_MAX as u64,
             }
@@ -167,7 +185,7 @@ impl Task for Publish {
     }
 }
 
-/// Ends an offer, and tells those who have it. A stranger's quote stays in their box, and their
+/// Ends an offer, and notifies those who have it. A stranger's quote stays in their box, and their
 /// choice of it is refused.
 fn withdraw(tx: &mut Tx<'_>, mut own: OwnOffer) -> StepResult<OwnOffer> {
     own.ended = Some(Ending::Withdrawn);
@@ -180,12 +198,8 @@ fn withdraw(tx: &mut Tx<'_>, mut own: OwnOffer) -> StepResult<OwnOffer> {
             if let Some(mut wish) = PeerWish::find(tx, relationship, wish)? {
                 wish.quotes.retain(|quote| quote.id != own.id);
                 wish.save(tx);
-                log::append(
-                    tx,
-                    &Relationship::load(tx, relationship)?,
-                    &Withdrawn { offer: own.id },
-                    None,
-                )?;
+                let peer = Relationship::load(tx, relationship)?;
+                log::append(tx, &peer, &Withdrawn { offer: own.id }, None)?;
             }
         }
     }
@@ -224,8 +238,8 @@ impl Task for Show {
     }
 }
 
-/// Lists offers and quotes, newest first. One that has ended is kept for a week, or for a year if
-/// it was chosen.
+/// Lists offers and quotes, newest first. One that has ended is retained for a week, or for a year
+/// if it was chosen.
 #[derive(Debug)]
 pub struct List(pub Page);
 
@@ -233,22 +247,18 @@ impl Task for List {
     type Output = Listing<OwnView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Listing<OwnView>> {
-        let after = self
-            .0
+        let Self(page) = self;
+        let after = page
             .after
             .as_ref()
             .and_then(|cursor| cursor.parse().ok())
             .map(Timestamp::from_millis);
-        let newest = OwnOffer::issued_before(tx, after, self.0.limit.saturating_add(1))?;
-        let Listing { items, next } = self.0.cut(newest.into_iter(), |own| {
-            own.offer.issued.as_millis().to_string()
-        });
+        let newest = OwnOffer::issued_before(tx, after, page.limit.saturating_add(1))?;
 
+        let cursor_of = |own: &OwnOffer| own.offer.issued.as_millis().to_string();
+        let Listing { items, next } = page.cut(newest.into_iter(), cursor_of);
         Ok(Listing {
-            items: items
-                .into_iter()
-                .map(|own| view(tx, own))
-                .collect::<Result<_, _>>()?,
+            items: to_views(tx, items)?,
             next,
         })
     }
@@ -262,10 +272,7 @@ impl Task for Standing {
     type Output = Vec<OwnView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<OwnView>> {
-        Ok(OwnOffer::standing(tx)?
-            .into_iter()
-            .map(|own| view(tx, own))
-            .collect::<Result<_, _>>()?)
+        Ok(to_views(tx, OwnOffer::standing(tx)?)?)
     }
 }
 
@@ -275,11 +282,8 @@ pub(crate) fn wake(tx: &mut Tx<'_>, id: OfferId) -> StoreResult<()> {
         return Ok(());
     };
 
-    if own
-        .outgoing
-        .take_if(|outgoing| outgoing.until <= tx.wall())
-        .is_some()
-    {
+    let expired_post = own.outgoing.take_if(|outgoing| outgoing.until <= tx.wall());
+    if expired_post.is_some() {
         own.save(tx);
     }
     if own.offer.until <= tx.wall() && Shop::of(tx)?.standing.contains(&id) {
@@ -292,10 +296,11 @@ pub(crate) fn wake(tx: &mut Tx<'_>, id: OfferId) -> StoreResult<()> {
 /// Drops the wishes and the following of a relationship that is closed.
 pub(crate) fn closed(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
     terms::promised::forget(tx, peer.id)?;
-    PeerWish::open_with(tx, peer.id)?
-        .into_iter()
-        .try_for_each(|wish| wish.remove(tx))?;
-    Following::open_with(tx, peer.id)?
-        .into_iter()
-        .try_for_each(|following| following.remove(tx))
+    for wish in PeerWish::open_with(tx, peer.id)? {
+        wish.remove(tx)?;
+    }
+    for following in Following::open_with(tx, peer.id)? {
+        following.remove(tx)?;
+    }
+    Ok(())
 }

@@ -41,16 +41,16 @@ impl EntryHandler for Paired {
     }
 
     fn apply(
-        said: &Authorized<Self>,
+        entry: &Authorized<Self>,
         (): (),
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
         peer.confirmed_there = true;
-        peer.describe(said.body().profile.clone(), said.extras(), tx.wall());
-        peer.their_live = said.extras().get();
+        peer.describe(entry.body().profile.clone(), entry.extras(), tx.wall());
+        peer.their_live = entry.extras().get();
         domain::plan_check(tx, peer)?;
-        capabilities::heard(tx, peer.id, said.extras().get().unwrap_or_default())?;
+        capabilities::heard(tx, peer.id, entry.extras().get().unwrap_or_default())?;
         peer.save(tx);
         tx.note(Note::Confirmed(peer.id));
         Ok(())
@@ -80,14 +80,14 @@ impl EntryHandler for Profile {
     }
 
     fn apply(
-        said: &Authorized<Self>,
+        entry: &Authorized<Self>,
         (): (),
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        peer.describe(said.body().clone(), said.extras(), tx.wall());
+        peer.describe(entry.body().clone(), entry.extras(), tx.wall());
         domain::plan_check(tx, peer)?;
-        peer.learn_live_key(said.extras().get());
+        peer.learn_live_key(entry.extras().get());
         tx.note(Note::Described(peer.id));
         peer.save(tx);
         Ok(())
@@ -108,12 +108,12 @@ impl EntryHandler for Closed {
     }
 
     fn apply(
-        said: &Authorized<Self>,
+        entry: &Authorized<Self>,
         (): (),
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        closed_there(tx, peer, said.at())
+        closed_there(tx, peer, entry.at())
     }
 }
 
@@ -126,23 +126,18 @@ fn closed_there(tx: &mut Tx<'_>, relationship: &mut Relationship, at: Timestamp)
     }
 
     let was_closed = relationship.state == PeerState::Closed;
-    let written = log::own(tx, relationship)?.next;
+    let next_sequence_before = log::own(tx, relationship)?.next;
     for mut grant in Grant::with(tx, relationship.id)? {
         match grant.direction {
             Direction::Held if grant.ended.is_none() => {
-                drop_all(
-                    tx,
-                    relationship,
-                    &mut grant,
-                    Ended::Revoked { at },
-                    Announce::Tell,
-                )?;
+                let ended = Ended::Revoked { at };
+                drop_all(tx, relationship, &mut grant, ended, Announce::Tell)?;
             }
             Direction::Held => {}
             Direction::Given => {
-                let places = grant.live_selectors();
+                let indexes = grant.live_selectors();
                 if grant.can_be_taken_back() {
-                    take_back(tx, relationship, &mut grant, &places)?;
+                    take_back(tx, relationship, &mut grant, &indexes)?;
                 }
                 // `Closed` confirms nothing, but the holder's `Purged` may have come before it.
                 grant.purged(tx, &[]);
@@ -162,7 +157,7 @@ fn closed_there(tx: &mut Tx<'_>, relationship: &mut Relationship, at: Timestamp)
 
     // The post of an end is not limited by the peer's share, so repeating `Closed` must not cause
     // another.
-    if !was_closed || log::own(tx, relationship)?.next > written {
+    if !was_closed || log::own(tx, relationship)?.next > next_sequence_before {
         tx.note(Note::Ended(relationship.id));
     }
     if !was_closed {

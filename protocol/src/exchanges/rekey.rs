@@ -7,8 +7,8 @@
 //! inviter                        scanner
 //! Start  { key, route }    ->
 //!                          <-    Reply { secret for that key, key, route }
-//! Finish { secret for it } ->                                   the inviter's log continues in the new chain
-//!                          <-    Done                           the scanner's log continues in the new chain
+//! Finish { secret for it } ->                              (the inviter's log changes its chain)
+//!                          <-    Done                      (the scanner's log changes its chain)
 //! ```
 //!
 //! Only the inviter starts a rotation. The scanner replies to one per thirty days plus a small
@@ -59,12 +59,13 @@ pub(crate) enum Progress {
     TakenUp,
 }
 
+/// Starts a rotation if we are the inviter, none is running, and the last was thirty days ago.
 pub(crate) fn start_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResult<()> {
-    let due = relationship.side == Side::Inviter
+    let is_due = relationship.side == Side::Inviter
         && relationship.state == PeerState::Paired
         && relationship.rekey.is_none()
         && tx.wall().since(relationship.rekeyed_at) >= REKEY_EVERY;
-    if !due {
+    if !is_due {
         return Ok(());
     }
 
@@ -75,11 +76,11 @@ pub(crate) fn start_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> 
         public: secret.public().to_vec(),
         route,
     };
-    let said = say(tx, relationship, generation, step)?;
+    let transcript = say(tx, relationship, generation, step)?;
     relationship.rekey = Some(Rekey {
         generation,
         my_route: route,
-        said,
+        said: transcript,
         stage: RekeyStage::Started {
             secret: StoredKey::from_bytes(&secret.to_bytes()),
         },
@@ -88,6 +89,7 @@ pub(crate) fn start_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> 
     Ok(())
 }
 
+/// Appends a step to our log, and returns its bytes for the transcript.
 fn say(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -106,38 +108,15 @@ fn say(
 pub(crate) fn received(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
-    heard: &body::Rekey,
+    body: &body::Rekey,
 ) -> StepResult<Progress> {
-    let bytes = Draft::from(heard).bytes;
+    let bytes = Draft::from(body).bytes;
     let from_inviter = relationship.side == Side::Scanner;
-    match (&heard.step, relationship.rekey.take(), from_inviter) {
+    match (&body.step, relationship.rekey.take(), from_inviter) {
         (RekeyStep::Start { public, route }, None, true)
-            if heard.generation == relationship.speaks + 1 =>
+            if body.generation == relationship.speaks + 1 =>
         {
-            if is_early(tx, relationship, heard.generation) {
-                // The key is checked now, while a bad one can still be blamed on its sender.
-                encapsulate(tx, public)?;
-                relationship.rekey = Some(Rekey {
-                    generation: heard.generation,
-                    my_route: RouteId::random(tx.rng),
-                    said: bytes,
-                    stage: RekeyStage::Early {
-                        public: public.clone(),
-                        their_route: *route,
-                    },
-                });
-                relationship.save(tx);
-            } else {
-                let my_route = RouteId::random(tx.rng);
-                reply(
-                    tx,
-                    relationship,
-                    heard.generation,
-                    public,
-                    (my_route, *route),
-                    bytes,
-                )?;
-            }
+            handle_start(tx, relationship, body.generation, public, *route, bytes)?;
             Ok(Progress::UnderWay)
         }
         (
@@ -148,17 +127,17 @@ pub(crate) fn received(
             },
             Some(rekey),
             false,
-        ) if heard.generation == rekey.generation => {
+        ) if body.generation == rekey.generation => {
             finish(tx, relationship, rekey, ciphertext, public, *route, &bytes)?;
             Ok(Progress::UnderWay)
         }
         (RekeyStep::Finish { ciphertext }, Some(rekey), true)
-            if heard.generation == rekey.generation =>
+            if body.generation == rekey.generation =>
         {
             done(tx, relationship, rekey, ciphertext, &bytes)?;
             Ok(Progress::TakenUp)
         }
-        (RekeyStep::Done, Some(rekey), false) if heard.generation == rekey.generation => {
+        (RekeyStep::Done, Some(rekey), false) if body.generation == rekey.generation => {
             let RekeyStage::Finished { their_chain } = rekey.stage else {
                 return Err(Misbehaviour::NotAllowed.into());
             };
@@ -172,44 +151,69 @@ pub(crate) fn received(
     }
 }
 
+/// The scanner answers `Start`, or stores it for [`reply_if_due`] if it comes too early.
+fn handle_start(
+    tx: &mut Tx<'_>,
+    relationship: &mut Relationship,
+    generation: u32,
+    public: &[u8],
+    their_route: RouteId,
+    transcript: Vec<u8>,
+) -> StepResult<()> {
+    if !is_early(tx, relationship, generation) {
+        let routes = (RouteId::random(tx.rng), their_route);
+        return reply(tx, relationship, generation, public, routes, transcript);
+    }
+
+    // The key is checked now, while a bad one can still be blamed on its sender.
+    encapsulate(tx, public)?;
+    relationship.rekey = Some(Rekey {
+        generation,
+        my_route: RouteId::random(tx.rng),
+        said: transcript,
+        stage: RekeyStage::Early {
+            public: public.to_vec(),
+            their_route,
+        },
+    });
+    relationship.save(tx);
+    Ok(())
+}
+
 /// Whether this rotation exceeds the limit: one per thirty days since the pairing, plus an
 /// allowance for clock jumps.
 fn is_early(tx: &Tx<'_>, relationship: &Relationship, generation: u32) -> bool {
     u128::from(generation) > terms_since_pairing(tx, relationship) + u128::from(REKEYS_AHEAD_MAX)
 }
 
+/// Answers a `Start` that came too early, once the limit allows it.
 pub(crate) fn reply_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResult<()> {
     let early = relationship
         .rekey
         .as_ref()
         .filter(|rekey| matches!(rekey.stage, RekeyStage::Early { .. }));
-    let due = early.is_some_and(|rekey| !is_early(tx, relationship, rekey.generation));
-    if !due || relationship.state != PeerState::Paired {
+    let is_due = early.is_some_and(|rekey| !is_early(tx, relationship, rekey.generation));
+    if !is_due || relationship.state != PeerState::Paired {
         return Ok(());
     }
 
     if let Some(Rekey {
         generation,
         my_route,
-        said,
+        said: transcript,
         stage: RekeyStage::Early {
             public,
             their_route,
         },
     }) = relationship.rekey.take()
     {
-        reply(
-            tx,
-            relationship,
-            generation,
-            &public,
-            (my_route, their_route),
-            said,
-        )?;
+        let routes = (my_route, their_route);
+        reply(tx, relationship, generation, &public, routes, transcript)?;
     }
     Ok(())
 }
 
+/// Makes a fresh secret for the peer's public key. Returns the ciphertext and the secret.
 fn encapsulate(tx: &mut Tx<'_>, public: &[u8]) -> StepResult<(Vec<u8>, SecretKey)> {
     let public = public.try_into().map_err(|_| Misbehaviour::Malformed)?;
     let (ciphertext, secret) =
@@ -223,13 +227,14 @@ fn decapsulate(secret: &StoredKey, ciphertext: &[u8]) -> StepResult<SecretKey> {
     Ok(opened.map_err(|_| Misbehaviour::Malformed)?)
 }
 
+/// The scanner sends `Reply`, with a secret for the inviter's key and a key of its own.
 fn reply(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
     generation: u32,
     public: &[u8],
     (my_route, their_route): (RouteId, RouteId),
-    heard: Vec<u8>,
+    received_bytes: Vec<u8>,
 ) -> StepResult<()> {
     let (ciphertext, for_inviter) = encapsulate(tx, public)?;
     let secret = XWingSecret::generate(tx.rng);
@@ -238,11 +243,11 @@ fn reply(
         public: secret.public().to_vec(),
         route: my_route,
     };
-    let said = [heard, say(tx, relationship, generation, step)?].concat();
+    let transcript = [received_bytes, say(tx, relationship, generation, step)?].concat();
     relationship.rekey = Some(Rekey {
         generation,
         my_route,
-        said,
+        said: transcript,
         stage: RekeyStage::Replied {
             secret: StoredKey::from_bytes(&secret.to_bytes()),
             for_inviter: StoredKey::keep(&for_inviter),
@@ -261,7 +266,7 @@ fn finish(
     ciphertext: &[u8],
     public: &[u8],
     their_route: RouteId,
-    heard: &[u8],
+    received_bytes: &[u8],
 ) -> StepResult<()> {
     let RekeyStage::Started { secret } = &rekey.stage else {
         return Err(Misbehaviour::NotAllowed.into());
@@ -269,13 +274,9 @@ fn finish(
 
     let for_inviter = decapsulate(secret, ciphertext)?;
     let (ciphertext, for_scanner) = encapsulate(tx, public)?;
-    let finish = say(
-        tx,
-        relationship,
-        rekey.generation,
-        RekeyStep::Finish { ciphertext },
-    )?;
-    let said = [rekey.said.as_slice(), heard, &finish].concat();
+    let step = RekeyStep::Finish { ciphertext };
+    let finish = say(tx, relationship, rekey.generation, step)?;
+    let transcript = [rekey.said.as_slice(), received_bytes, &finish].concat();
 
     let keys = take_up(
         tx,
@@ -284,7 +285,7 @@ fn finish(
         (rekey.my_route, their_route),
         for_inviter,
         for_scanner,
-        &said,
+        &transcript,
     )?;
     log::change_own_chain(tx, relationship, keys.mine)?;
 
@@ -306,7 +307,7 @@ fn done(
     relationship: &mut Relationship,
     rekey: Rekey,
     ciphertext: &[u8],
-    heard: &[u8],
+    received_bytes: &[u8],
 ) -> StepResult<()> {
     let RekeyStage::Replied {
         secret,
@@ -318,7 +319,7 @@ fn done(
     };
 
     let for_scanner = decapsulate(secret, ciphertext)?;
-    let said = [rekey.said.as_slice(), heard].concat();
+    let transcript = [rekey.said.as_slice(), received_bytes].concat();
     let routes = (rekey.my_route, *their_route);
     let keys = take_up(
         tx,
@@ -327,23 +328,26 @@ fn done(
         routes,
         for_inviter.key(),
         for_scanner,
-        &said,
+        &transcript,
     )?;
+
     log::change_their_chain(tx, relationship, keys.theirs)?;
     say(tx, relationship, rekey.generation, RekeyStep::Done)?;
     log::change_own_chain(tx, relationship, keys.mine)?;
+
     relationship.speaks = rekey.generation;
     relationship.rekeyed_at = tx.wall();
     relationship.save(tx);
     Ok(())
 }
 
+/// The first chain keys of both logs in the new generation.
 struct NewChains {
     mine: StoredKey,
     theirs: StoredKey,
 }
 
-/// Derives the keys of the new generation. They are kept beside the old ones until a session has
+/// Derives the keys of the new generation. They are stored beside the old ones until a session has
 /// confirmed them.
 fn take_up(
     tx: &mut Tx<'_>,
@@ -352,14 +356,14 @@ fn take_up(
     (my_route, their_route): (RouteId, RouteId),
     for_inviter: SecretKey,
     for_scanner: SecretKey,
-    said: &[u8],
+    transcript: &[u8],
 ) -> StoreResult<NewChains> {
     incarnation::keep_first_routes(tx, relationship)?;
     let next = RelationshipSecret::next(
         &relationship.rekey_key.key(),
         for_inviter,
         for_scanner,
-        said,
+        transcript,
     );
     let keys = next.schedule();
     let role = relationship.side.role();
@@ -376,6 +380,7 @@ fn take_up(
         their_route,
         psk: StoredKey::keep(&keys.session_psk),
     });
+
     relationship.rekey_key = StoredKey::keep(&keys.rekey_key);
     relationship.former_forward = relationship
         .reserved_keys
@@ -383,6 +388,7 @@ fn take_up(
         .map(|old| old.forward);
     relationship.change_hint_key(tx, StoredKey::keep(&keys.hint_key));
     tx.put(&Key::route(my_route), &PeerRef(relationship.id));
+
     Ok(NewChains {
         mine: StoredKey::from_bytes(&keys.chain_of(role).to_bytes()),
         theirs: StoredKey::from_bytes(&keys.chain_of(role.other()).to_bytes()),
@@ -419,8 +425,8 @@ pub(crate) fn proved(
 /// per grant.
 pub(crate) fn next_epochs(tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
     for mut grant in Grant::open_with(tx, relationship.id)? {
-        let follows = grant.mode.follows() && grant.is_lending(tx.wall());
-        if !follows {
+        let is_following = grant.mode.follows() && grant.is_lending(tx.wall());
+        if !is_following {
             continue;
         }
         next_epoch(tx, relationship, &mut grant)?;
@@ -449,12 +455,12 @@ impl EntryHandler for body::Rekey {
     }
 
     fn apply(
-        said: &Authorized<Self>,
+        entry: &Authorized<Self>,
         (): (),
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        let progress = received(tx, peer, said.body())?;
+        let progress = received(tx, peer, entry.body())?;
         // The peer may send hints under the new keys as soon as it has our answer.
         tx.note(Note::Rekeyed(peer.id));
         if progress == Progress::TakenUp && peer.state == PeerState::Paired {

@@ -29,6 +29,7 @@ pub use crate::{
 };
 use crate::{
     model::{
+        audit::Deed,
         codec::Coded,
         id::{LogId, RelationshipId, id},
         limits::PROOF_KEPT,
@@ -43,7 +44,7 @@ use crate::{
         relationship::{Freeze, Relationship},
         watch_event,
     },
-    sharing::systems,
+    sharing::{audit, downloads, systems},
     step::{
         deadline::Deadline,
         store::StoreResult,
@@ -73,6 +74,8 @@ id!(
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Request {
     pub(crate) relationship: RelationshipId,
+    /// The id that people see. It differs from the body's only if the peer chose one that was
+    /// already in use here.
     pub shown: RequestId,
     /// Whether our side made the request.
     pub is_ours: bool,
@@ -106,21 +109,35 @@ enum Alarm {
 /// Where a request stands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum State {
+    /// The company has yet to answer, and is still in time.
     Waiting,
+    /// The company has extended its deadline, and is still in time.
     Extended,
+    /// The deadline has passed without an answer.
     Overdue,
+    /// The company has carried it out.
     Answered,
+    /// The company has carried out a part of it.
     Partly,
+    /// The company has refused it.
     Refused,
+    /// The person has withdrawn it.
     Withdrawn,
 }
 
+/// The side that makes a request.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Asker {
+    Us,
+    Peer,
+}
+
 impl Request {
-    fn new(peer: &Relationship, is_ours: bool, body: Requested) -> Self {
+    fn new(peer: &Relationship, asker: Asker, body: Requested) -> Self {
         Self {
             relationship: peer.id,
             shown: body.request,
-            is_ours,
+            is_ours: asker == Asker::Us,
             body,
             extension: None,
             end: None,
@@ -163,28 +180,16 @@ impl Request {
 
     /// Records a step of either side.
     pub(crate) fn take(&mut self, tx: &mut Tx<'_>, step: Answered) -> StoreResult<()> {
-        if !self.is_ours
-            && self.body.right == Right::Erase
-            && matches!(step.step, Step::Done | Step::Partly)
-        {
-            crate::sharing::downloads::erased(tx, self.relationship)?;
-            // The erasure of one field must not wipe out who looked at the others.
-            if self.body.paths.is_empty() {
-                crate::sharing::audit::erase(tx, self.relationship)?;
-            }
-        }
-
-        if !self.is_ours && !matches!(step.step, Step::Received | Step::Withdrawn) {
-            crate::sharing::audit::note_deed(
-                tx,
-                self.relationship,
-                crate::model::audit::Deed::Answered,
-            );
+        if !self.is_ours {
+            self.note_own_answer(tx, step.step)?;
         }
 
         match step.step {
             Step::Received => self.body.received = Some(step.at),
-            Step::Extended => (self.body.extended, self.extension) = (true, Some(step)),
+            Step::Extended => {
+                self.body.extended = true;
+                self.extension = Some(step);
+            }
             _ => self.end = Some(step),
         }
         if tx.wall() < self.answer_due() {
@@ -193,44 +198,57 @@ impl Request {
 
         if let Some(until) = self.proof_until() {
             Deadline::new(self.relationship, Self::TYPE).set(tx, until, self.body.request);
-            self.answer_key = None;
-            Slot::Corrections.shred(tx, self.key())?;
-            systems::shred_parts(
-                tx,
-                &Key::system_parts_of(self.relationship, self.body.request.into()),
-                |_| true,
-            )?;
-            match Parcel::find(tx, self.relationship, self.body.request)? {
-                Some(parcel) if self.body.right == Right::Rectify => parcel.close(tx)?,
-                Some(_) => {}
-                None => Slot::Secret.shred(tx, self.key())?,
-            }
+            self.shred_working_data(tx)?;
         }
 
         self.save(tx);
         Ok(())
     }
 
-    /// Until when an ended request is kept as proof. `None` while it is open.
+    /// Updates a company's audit trail and downloads for a step of an incoming request.
+    fn note_own_answer(&self, tx: &mut Tx<'_>, step: Step) -> StoreResult<()> {
+        if self.body.right == Right::Erase && matches!(step, Step::Done | Step::Partly) {
+            downloads::erased(tx, self.relationship)?;
+            // The erasure of one field must not wipe out who looked at the others.
+            if self.body.paths.is_empty() {
+                audit::erase(tx, self.relationship)?;
+            }
+        }
+
+        if !matches!(step, Step::Received | Step::Withdrawn) {
+            audit::note_deed(tx, self.relationship, Deed::Answered);
+        }
+        Ok(())
+    }
+
+    /// Shreds what was only needed while the request was open. The secret key stays until an
+    /// answer's parcel has arrived.
+    fn shred_working_data(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
+        self.answer_key = None;
+        Slot::Corrections.shred(tx, self.key())?;
+        let system_parts = Key::system_parts_of(self.relationship, self.body.request.into());
+        systems::shred_parts(tx, &system_parts, |_| true)?;
+
+        match Parcel::find(tx, self.relationship, self.body.request)? {
+            Some(parcel) if self.body.right == Right::Rectify => parcel.close(tx),
+            Some(_) => Ok(()),
+            None => Slot::Secret.shred(tx, self.key()),
+        }
+    }
+
+    /// Until when an ended request is retained as proof. `None` while it is open.
     #[must_use]
     pub fn proof_until(&self) -> Option<Timestamp> {
         // The asker chooses the times of its request and of its withdrawal, but not that of the
         // receipt.
-        self.end.as_ref().map(|end| {
-            end.at
-                .max(self.body.received.unwrap_or(end.at))
-                .after(PROOF_KEPT)
-        })
+        let end = self.end.as_ref()?;
+        let received = self.body.received.unwrap_or(end.at);
+        Some(end.at.max(received).after(PROOF_KEPT))
     }
 
     fn send(&self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<u64> {
-        log::append_with(
-            tx,
-            peer,
-            &self.body,
-            &Extras::of(self.answer_key.as_ref()),
-            None,
-        )
+        let extras = Extras::of(self.answer_key.as_ref());
+        log::append_with(tx, peer, &self.body, &extras, None)
     }
 
     /// The extras of the answer that carried it out.
@@ -245,11 +263,10 @@ impl Request {
         !self.body.right.brings_records() && self.outcome.as_ref().is_some_and(changed)
     }
 
+    /// A line of the history that names a request by its shown id.
     fn line(names: &Names<'_, '_>, line: &'static str, id: RequestId) -> StoreResult<LogLine> {
-        Ok(LogLine::new(line).fact(
-            "id",
-            names.case::<Self>(id)?.map_or(id, |request| request.shown),
-        ))
+        let shown = names.case::<Self>(id)?.map_or(id, |request| request.shown);
+        Ok(LogLine::new(line).fact("id", shown))
     }
 
     /// A step that needs no explanation.
@@ -262,12 +279,15 @@ impl Request {
         }
     }
 
-    fn has_room(tx: &Tx<'_>, peer: &Relationship, is_ours: bool) -> StoreResult<bool> {
-        Ok(Self::open_with(tx, peer.id)?
+    /// Whether one more request may be opened by this side.
+    fn has_room(tx: &Tx<'_>, peer: &Relationship, asker: Asker) -> StoreResult<bool> {
+        let is_ours = asker == Asker::Us;
+        let open = Self::open_with(tx, peer.id)?;
+        let count = open
             .iter()
             .filter(|request| request.is_ours == is_ours)
-            .count()
-            < OPEN_MAX)
+            .count();
+        Ok(count < OPEN_MAX)
     }
 }
 
@@ -288,26 +308,24 @@ fn offer(
 /// After a restore, resends the requests for which a company erased or corrected records. A company
 /// that still knows them ignores the repetition.
 pub(crate) fn repeat_undone(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
-    let mut all = Request::with(tx, peer.id)?
-        .into_iter()
-        .filter(|one| one.is_ours && one.changed_records());
-    all.try_for_each(|request| offer(tx, peer, &request.body, None).map(drop))
+    for request in Request::with(tx, peer.id)? {
+        if request.is_ours && request.changed_records() {
+            offer(tx, peer, &request.body, None)?;
+        }
+    }
+    Ok(())
 }
 
 /// When we last asked a peer to erase what it has about us.
 pub(crate) fn last_erasure(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Option<Timestamp>> {
-    let requests = Request::with(tx, peer)?;
-    let erasures = requests
-        .iter()
-        .filter(|request| request.is_ours && request.body.right == Right::Erase);
-    Ok(erasures
-        .map(|request| {
-            request
-                .end
-                .as_ref()
-                .map_or(request.body.asked, |end| end.at.max(request.body.asked))
-        })
-        .max())
+    let mut last = None;
+    for request in Request::with(tx, peer)? {
+        if request.is_ours && request.body.right == Right::Erase {
+            let ended_at = request.end.map(|end| end.at);
+            last = last.max(Some(request.body.asked)).max(ended_at);
+        }
+    }
+    Ok(last)
 }
 
 impl Case for Request {
@@ -379,7 +397,11 @@ impl Case for Request {
     }
 
     fn state(&self) -> Vec<(u16, u32)> {
-        Vec::from_iter(self.body.extended.then_some(EXTENDED))
+        if self.body.extended {
+            vec![EXTENDED]
+        } else {
+            Vec::new()
+        }
     }
 
     /// Each side resends what the other may have lost. A restore alone never ends a request.
@@ -389,58 +411,54 @@ impl Case for Request {
         peer: &Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        let extras = self.answer_extras();
-        let none = Extras::default();
+        let answer_extras = self.answer_extras();
         let steps = match (self.is_ours, theirs) {
             (true, None) => return self.send(tx, peer).map(drop),
             // The company has the old records again, so the request stays in its queue.
             (true, Some(_)) if self.changed_records() => Vec::new(),
-            (true, Some(_)) => {
-                let ours = |end: &Answered| {
-                    if end.step == Step::Withdrawn {
-                        end.clone()
-                    } else {
-                        self.step(Step::Settled, end.at)
-                    }
-                };
-                vec![self.end.as_ref().map(ours)]
-            }
+            (true, Some(_)) => match &self.end {
+                Some(end) if end.step == Step::Withdrawn => vec![end.clone()],
+                Some(end) => vec![self.step(Step::Settled, end.at)],
+                None => Vec::new(),
+            },
             (false, None) => Vec::new(),
             (false, Some(theirs)) => {
                 self.body.extended |= theirs.state.contains(&EXTENDED);
                 self.save(tx);
-                vec![
-                    self.body.received.map(|at| self.step(Step::Received, at)),
-                    self.extension,
-                    self.end,
-                ]
+                let receipt = self.body.received.map(|at| self.step(Step::Received, at));
+                [receipt, self.extension, self.end]
+                    .into_iter()
+                    .flatten()
+                    .collect()
             }
         };
 
-        steps.iter().flatten().try_for_each(|step| {
-            let is_answer = matches!(step.step, Step::Done | Step::Partly);
-            log::append_with(
-                tx,
-                peer,
-                step,
-                if is_answer { &extras } else { &none },
-                None,
-            )
-            .map(drop)
-        })
+        let no_extras = Extras::default();
+        for step in &steps {
+            let extras = match step.step {
+                Step::Done | Step::Partly => &answer_extras,
+                _ => &no_extras,
+            };
+            log::append_with(tx, peer, step, extras, None)?;
+        }
+        Ok(())
     }
 
     fn agrees_with(&self, theirs: &Self) -> bool {
-        let [ours, other] = [self, theirs]
-            .map(|request| request.end.as_ref().map(|end| (end.step, &end.explanation)));
+        let our_end = self.end.as_ref().map(|end| (end.step, &end.explanation));
+        let their_end = theirs.end.as_ref().map(|end| (end.step, &end.explanation));
+        let is_same_request =
+            self.body.right == theirs.body.right && self.body.paths == theirs.body.paths;
+        let is_same_end = our_end == their_end
+            && self.outcome == theirs.outcome
+            && self.covered == theirs.covered;
+
         // A withdrawal can cross the answer, and an extension can come too late.
-        let crossed = matches!(ours, Some((Step::Withdrawn, _))) && other.is_some();
-        let clock = self.is_over()
-            || self.body.received.is_some() && (theirs.body.extended || !self.body.extended);
-        (self.body.right, &self.body.paths) == (theirs.body.right, &theirs.body.paths)
-            && (ours == other && self.outcome == theirs.outcome && self.covered == theirs.covered
-                || crossed)
-            && clock
+        let has_crossed = matches!(our_end, Some((Step::Withdrawn, _))) && their_end.is_some();
+        let is_same_deadline =
+            self.body.received.is_some() && (theirs.body.extended || !self.body.extended);
+
+        is_same_request && (is_same_end || has_crossed) && (self.is_over() || is_same_deadline)
     }
 }
 
@@ -451,14 +469,15 @@ fn period_end(start: Timestamp, months: u8) -> Timestamp {
     end_of_working_day(start.day_after_months(months))
 }
 
+/// The last second of this day since 1970, or of the next Monday if it falls on a weekend.
 fn end_of_working_day(day: u64) -> Timestamp {
     // Day 0 was a Thursday.
-    let weekend = match day % 7 {
+    let days_to_monday = match day % 7 {
         2 => 2,
         3 => 1,
         _ => 0,
     };
-    Timestamp::from_millis((day + weekend + 1) * 86_400_000 - 1_000)
+    Timestamp::from_millis((day + days_to_monday + 1) * 86_400_000 - 1_000)
 }
 
 #[cfg(test)]

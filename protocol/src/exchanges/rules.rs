@@ -40,21 +40,19 @@ pub struct Rule {
     pub lends: bool,
     /// The long id of a relationship.
     pub peer: Option<String>,
+    /// The purposes that it applies to. Empty for all.
     pub purposes: Vec<String>,
-    /// Kinds, records or selectors. `contact/*` stands for other people.
+    /// The kinds, records or selectors that it applies to. Empty for all. `contact/*` stands for
+    /// other people.
     pub things: Vec<String>,
 }
 
 impl Rule {
-    /// All rules with their ids. Incomplete records are skipped.
+    /// Loads all rules with their ids. Incomplete records are skipped.
     fn all(tx: &Tx<'_>) -> StepResult<Vec<(String, Self)>> {
+        let kind = Kind::parse("rule").expect("it is a kind");
         let mut rules = Vec::new();
-        for row in record::chunk(
-            tx,
-            &Kind::parse("rule").expect("it is a kind"),
-            None,
-            usize::MAX,
-        )? {
+        for row in record::chunk(tx, &kind, None, usize::MAX)? {
             let action = words(tx, &row, "action")?.concat();
             let rule = Self {
                 lends: action == "lend",
@@ -69,12 +67,19 @@ impl Rule {
         Ok(rules)
     }
 
+    /// Whether it has the conditions that it needs. A lending rule must name its company, and a
+    /// refusing one needs any condition.
     fn is_whole(&self) -> bool {
-        self.peer.is_some() || !(self.lends || self.purposes.is_empty() && self.things.is_empty())
+        let has_other_condition = !self.purposes.is_empty() || !self.things.is_empty();
+        self.peer.is_some() || (!self.lends && has_other_condition)
     }
 
     fn names(&self, selector: &Selector) -> bool {
-        self.things.is_empty() || self.things.iter().any(|thing| is_about(thing, selector))
+        self.things.is_empty()
+            || self
+                .things
+                .iter()
+                .any(|subject| is_about(subject, selector))
     }
 
     fn is_for(&self, purpose: &str) -> bool {
@@ -90,12 +95,10 @@ impl Rule {
     }
 }
 
+/// The words in a text field of a rule's record.
 fn words(tx: &Tx<'_>, row: &RecordRow, field: &str) -> StoreResult<Vec<String>> {
-    let present = record::present_in(
-        tx,
-        row,
-        &FieldName::parse(field).expect("it is a field name"),
-    )?;
+    let field = FieldName::parse(field).expect("it is a field name");
+    let present = record::present_in(tx, row, &field)?;
     Ok(match present.as_ref().map(|present| &present.value) {
         Some(Value::Scalar(Scalar::Text(text))) => {
             text.split_whitespace().map(str::to_owned).collect()
@@ -120,23 +123,28 @@ fn parts(selector: &Selector) -> (&str, &str, &str) {
     )
 }
 
-/// Whether a selector overlaps `thing`, which is a kind, a record or a selector. A word such as
+/// Whether a selector overlaps `subject`, which is a kind, a record or a selector. A word such as
 /// `phone` or `address` also matches the person's own details.
-fn is_about(thing: &str, selector: &Selector) -> bool {
+fn is_about(subject: &str, selector: &Selector) -> bool {
     let (kind, id, field) = parts(selector);
-    let mut wanted = thing.split('/');
-    if id == "me" && (thing == field || thing == sort_of(selector)) {
+    if id == "me" && (subject == field || subject == sort_of(selector)) {
         return true;
     }
 
-    wanted.next() == Some(kind)
-        && wanted
-            .next()
-            .is_none_or(|wanted| wanted == id || wanted == "*" || id == "*")
-        && wanted
-            .next()
-            .is_none_or(|wanted| wanted == field || wanted == selector.field().as_str())
-        && (thing, id) != ("contact/*", "me")
+    // `contact/*` stands for other people only.
+    if subject == "contact/*" && id == "me" {
+        return false;
+    }
+
+    let mut segments = subject.split('/');
+    let is_same_kind = segments.next() == Some(kind);
+    let is_same_record = segments
+        .next()
+        .is_none_or(|named| named == id || named == "*" || id == "*");
+    let is_same_field = segments
+        .next()
+        .is_none_or(|named| named == field || named == selector.field().as_str());
+    is_same_kind && is_same_record && is_same_field
 }
 
 /// Finds the rule that answers an ask. Returns its id, and the terms to lend unless it refuses.
@@ -164,12 +172,12 @@ pub(crate) fn decide(
 }
 
 /// Records that a rule answered an ask. The row outlives the rule, since it distinguishes such a
-/// loan from one made by hand.
+/// grant from one made by hand.
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct Ruled {
     rule: String,
     at: Timestamp,
-    /// Whether the person has reviewed the loan and kept it.
+    /// Whether the person has reviewed the grant and accepted it.
     is_seen: bool,
 }
 
@@ -180,24 +188,26 @@ impl Ruled {
         Key::table(Table::Ruled).and(peer.as_bytes())
     }
 
+    /// Records that the rule with this id answered an ask.
     pub(crate) fn note(tx: &mut Tx<'_>, ask: &Ask, rule: String) {
-        tx.put(
-            &Self::prefix(ask.relationship).and(ask.id.as_bytes()),
-            &Self {
-                rule,
-                at: tx.wall(),
-                is_seen: false,
-            },
-        );
+        let key = Self::prefix(ask.relationship).and(ask.id.as_bytes());
+        let row = Self {
+            rule,
+            at: tx.wall(),
+            is_seen: false,
+        };
+        tx.put(&key, &row);
     }
 
+    /// Whether a rule answered this ask.
     pub(crate) fn answered(
         tx: &Tx<'_>,
         peer: RelationshipId,
         ask: Option<crate::model::id::AskId>,
     ) -> StoreResult<bool> {
-        ask.map_or(Ok(false), |ask| {
-            tx.has(&Self::prefix(peer).and(ask.as_bytes()))
-        })
+        match ask {
+            Some(ask) => tx.has(&Self::prefix(peer).and(ask.as_bytes())),
+            None => Ok(false),
+        }
     }
 }

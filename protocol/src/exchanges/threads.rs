@@ -1,7 +1,7 @@
 //! Short messages in plain text, in one thread for each relationship (`docs/PROTOCOL.md` §30).
 //!
-//! A text travels as the payload of its entry, so no log keeps it, and removing its row leaves
-//! nothing of it. A message that the reader does not take is answered by `Notice::Dropped`, which
+//! A text travels as the payload of its entry, so no log retains it, and removing its row leaves
+//! nothing of it. A message that the reader does not accept is answered by `Notice::Dropped`, which
 //! does not say why.
 //!
 //! One of ours goes `Waiting -> Kept -> Delivered | NotDelivered | Unconfirmed`. If the peer is
@@ -69,8 +69,11 @@ const RESENT_MAX: usize = 1_000;
 pub enum MessageState {
     /// The other side wrote it. All other states are of our own messages.
     Received,
+    /// The peer has not acknowledged it yet.
     Waiting,
+    /// The peer has acknowledged it.
     Delivered,
+    /// The peer has dropped it, or it can no longer be sent.
     NotDelivered,
     /// Our own restore or the end of the relationship came before its acknowledgement, and it is
     /// not resent.
@@ -87,18 +90,20 @@ impl MessageState {
     }
 }
 
-/// The body of the entry. Its payload is the text, in UTF-8.
+/// The body of a message's entry. Its payload is the text, in UTF-8.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Said {}
 
 /// One message, of either side.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Message {
-    /// Its place in our copy of the thread, from 1.
+    /// Its position in our copy of the thread, from 1.
     pub number: u64,
+    /// When it was written.
     pub at: Timestamp,
     /// An acknowledgement writes no row, so a stored `Waiting` is only true while our log agrees.
     pub state: MessageState,
+    /// Its plain text.
     pub text: String,
     /// The entry of ours that last carried it.
     pub sent_in: Option<(LogId, u64)>,
@@ -106,14 +111,14 @@ pub struct Message {
 
 impl Coded for Message {}
 
-/// One relationship's row.
+/// The stored state of the thread with one peer.
 #[derive(Debug, Default, Serialize, Deserialize)]
 struct Thread {
     is_muted: bool,
     awaits_answer: bool,
     /// The number of the newest message.
     last: u64,
-    /// Its place among all threads, and when it got that. A thread without messages has none.
+    /// Its rank among all threads, and when it got that. A thread without messages has none.
     listed: Option<(u64, Timestamp)>,
     /// The day that the two counts are for.
     day: u64,
@@ -127,7 +132,7 @@ struct Thread {
 
 impl Coded for Thread {}
 
-/// The last place that any thread got. The keys hold this in place of a time, since they are not
+/// The last rank that any thread got. The keys hold this instead of a time, since they are not
 /// sealed.
 #[derive(Default, Serialize, Deserialize)]
 struct LastPlace(u64);
@@ -135,48 +140,48 @@ struct LastPlace(u64);
 impl Coded for LastPlace {}
 
 impl Thread {
+    /// Loads a thread, with its daily counts reset if they are from another day.
     fn of(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Self> {
-        let thread = tx.get::<Self>(&Key::thread(peer))?.unwrap_or_default();
-        let day = tx.wall().day();
-        Ok(if thread.day == day {
-            thread
-        } else {
-            Self {
-                day,
-                sent: 0,
-                heard: 0,
-                ..thread
-            }
-        })
-    }
-
-    fn place(&self, peer: RelationshipId) -> Option<Key> {
-        self.listed
-            .map(|(place, _)| Key::thread_place(self.awaits_answer, place, peer))
-    }
-
-    fn save(&self, tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
-        let before = Self::of(tx, peer)?.place(peer);
-        let now = self.place(peer);
-        if before != now {
-            before.iter().for_each(|key| tx.delete(key));
-            now.iter().for_each(|key| tx.put_raw(key, Vec::new()));
+        let mut thread = tx.get::<Self>(&Key::thread(peer))?.unwrap_or_default();
+        let today = tx.wall().day();
+        if thread.day != today {
+            thread.day = today;
+            thread.sent = 0;
+            thread.heard = 0;
         }
+        Ok(thread)
+    }
+
+    /// Its key in the index of threads, if it has any message.
+    fn index_key(&self, peer: RelationshipId) -> Option<Key> {
+        self.listed
+            .map(|(rank, _)| Key::thread_place(self.awaits_answer, rank, peer))
+    }
+
+    /// Stores it, and updates the index of threads.
+    fn save(&self, tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
+        let old_key = Self::of(tx, peer)?.index_key(peer);
+        let new_key = self.index_key(peer);
+        if old_key != new_key {
+            if let Some(key) = old_key {
+                tx.delete(&key);
+            }
+            if let Some(key) = new_key {
+                tx.put_raw(&key, Vec::new());
+            }
+        }
+
         tx.put(&Key::thread(peer), self);
         Ok(())
     }
 
     /// Stores a message, and moves the thread to the top.
     fn add(&mut self, tx: &mut Tx<'_>, peer: RelationshipId, message: &Message) -> StoreResult<()> {
-        let place = tx
-            .get::<LastPlace>(&Key::meta("threads"))?
-            .unwrap_or_default()
-            .0
-            + 1;
-        tx.put(&Key::meta("threads"), &LastPlace(place));
+        let rank = count(tx)? + 1;
+        tx.put(&Key::meta("threads"), &LastPlace(rank));
         tx.put(&Key::message(peer, message.number), message);
         self.last = message.number;
-        self.listed = Some((place, tx.wall()));
+        self.listed = Some((rank, tx.wall()));
         self.awaits_answer = message.state == MessageState::Received;
         self.save(tx, peer)
     }
@@ -226,89 +231,81 @@ impl EntryHandler for Said {
     /// limit.
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
         // An older copy of our home acknowledges a message, so it shows it too. In any other frozen
-        // or closed relationship an entry of ours has told the writer that no more are taken.
-        let is_taken = match peer.state {
+        // or closed relationship an entry of ours has informed the writer that no more are
+        // accepted.
+        let is_accepted = match peer.state {
             PeerState::Frozen => peer.is_superseded(),
             PeerState::Closed => false,
             PeerState::Pending | PeerState::Paired | PeerState::Restored => true,
         };
-        Ok((is_taken && Thread::of(tx, peer.id)?.heard < MESSAGES_HEARD_A_DAY).then_some(()))
+        Ok((is_accepted && Thread::of(tx, peer.id)?.heard < MESSAGES_HEARD_A_DAY).then_some(()))
     }
 
     fn apply(
-        said: &Authorized<Self>,
+        entry: &Authorized<Self>,
         (): (),
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
         let mut thread = Thread::of(tx, peer.id)?;
         thread.heard += 1;
-        let text = said
+        let text = entry
             .payload()
             .and_then(|payload| str::from_utf8(payload).ok());
-        if let Some(text) =
-            text.filter(|text| text.len() <= TEXT_MAX_BYTES && !text.trim().is_empty())
+        let valid_text =
+            text.filter(|text| text.len() <= TEXT_MAX_BYTES && !text.trim().is_empty());
+
+        if let Some(text) = valid_text
             && !thread.is_muted
             && Budget::Messages
                 .charge(tx, peer, budget::ROW_BYTES + text.len() as u64)?
                 .is_some()
         {
-            let number = thread.last + 1;
-            let at = said.at().max(peer.since).min(tx.wall());
-            thread.add(
-                tx,
-                peer.id,
-                &Message {
-                    number,
-                    at,
-                    state: MessageState::Received,
-                    text: text.to_owned(),
-                    sent_in: None,
-                },
-            )?;
+            let message = Message {
+                number: thread.last + 1,
+                at: entry.at().max(peer.since).min(tx.wall()),
+                state: MessageState::Received,
+                text: text.to_owned(),
+                sent_in: None,
+            };
+            thread.add(tx, peer.id, &message)?;
             watch_event::of_peer(tx, peer, "message");
             return Ok(feed::moved(tx, peer.id)?);
         }
 
         if peer.may_be_told() {
-            log::append(
-                tx,
-                peer,
-                &Notice::Dropped {
-                    sequence: said.sequence(),
-                    kind: Self::KIND,
-                },
-                None,
-            )?;
+            let notice = Notice::Dropped {
+                sequence: entry.sequence(),
+                kind: Self::KIND,
+            };
+            log::append(tx, peer, &notice, None)?;
         }
         Ok(thread.save(tx, peer.id)?)
     }
 }
 
-/// Follows the peer's notice that it will never act on an entry, which may be a message of ours.
+/// Handles the peer's notice that it will never act on an entry, which may be a message of ours.
 pub(crate) fn heard(tx: &mut Tx<'_>, peer: RelationshipId, notice: &Notice) -> StoreResult<()> {
     let Notice::Dropped { sequence, .. } = notice else {
         return Ok(());
     };
-    let sent = Thread::of(tx, peer)?
-        .recent
-        .into_iter()
-        .find(|(sent, _)| sent == sequence);
-    sent.map_or(Ok(()), |(_, number)| {
-        give_up(tx, peer, number, MessageState::NotDelivered)
-    })
+    let thread = Thread::of(tx, peer)?;
+    match thread.recent.iter().find(|(sent, _)| sent == sequence) {
+        Some((_, number)) => give_up(tx, peer, *number, MessageState::NotDelivered),
+        None => Ok(()),
+    }
 }
 
-/// Withdraws the messages that wait, because our log ends or the peer takes no more of them.
+/// Withdraws the messages that wait, because our log ends or the peer accepts no more of them.
 pub(crate) fn recall(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
     let mut thread = Thread::of(tx, peer.id)?;
     if thread.recent.is_empty() && thread.unsent.is_empty() {
         return Ok(());
     }
 
-    let own = peer.id.scope(log::own(tx, peer)?.log);
+    let own_log = peer.id.scope(log::own(tx, peer)?.log);
     for (sequence, number) in thread.waiting(tx, peer)? {
-        log::drop_payload(tx, own, sequence);
+        log::drop_payload(tx, own_log, sequence);
         give_up(tx, peer.id, number, MessageState::Unconfirmed)?;
     }
     thread.recent.clear();
@@ -322,7 +319,7 @@ pub(crate) fn recall(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
     thread.save(tx, peer.id)
 }
 
-/// Has those of our messages wait again that the backup of a restored peer lacks. Those up to
+/// Queues those of our messages again that the backup of a restored peer lacks. Those up to
 /// `erased_through` stay out, since the peer was asked to erase them.
 pub(crate) fn resend_lost(
     tx: &mut Tx<'_>,
@@ -339,28 +336,23 @@ pub(crate) fn resend_lost(
     let position = |(log, sequence): (LogId, u64)| {
         Some((logs.iter().position(|known| *known == log)?, sequence))
     };
-    let Some(backup_has) = position((first.acknowledged.log, first.acknowledged.sequence)) else {
+    let Some(backup_end) = position((first.acknowledged.log, first.acknowledged.sequence)) else {
         return Ok(());
     };
 
     let mut lost = Vec::new();
-    for (key, message) in tx.scan::<Message>(&Key::messages_of(peer.id), None, RESENT_MAX)? {
+    for (key, mut message) in tx.scan::<Message>(&Key::messages_of(peer.id), None, RESENT_MAX)? {
         let is_lacking = message
             .sent_in
             .and_then(position)
-            .is_some_and(|sent| sent > backup_has);
+            .is_some_and(|sent| sent > backup_end);
         if is_lacking
             && message.state != MessageState::NotDelivered
             && Some(message.at) > erased_through
         {
             lost.push(message.number);
-            tx.put(
-                &key,
-                &Message {
-                    state: MessageState::Waiting,
-                    ..message
-                },
-            );
+            message.state = MessageState::Waiting;
+            tx.put(&key, &message);
         }
     }
     if lost.is_empty() {
@@ -384,13 +376,13 @@ pub(crate) fn release(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
     }
 
     let mut thread = Thread::of(tx, peer.id)?;
-    let room_today = MESSAGES_SENT_A_DAY.saturating_sub(thread.sent) as usize;
-    let room = MESSAGES_WAITING_MAX
+    let allowed_today = MESSAGES_SENT_A_DAY.saturating_sub(thread.sent) as usize;
+    let allowed = MESSAGES_WAITING_MAX
         .saturating_sub(thread.waiting(tx, peer)?.len())
-        .min(room_today);
+        .min(allowed_today);
     let numbers: Vec<u64> = thread
         .unsent
-        .drain(..room.min(thread.unsent.len()))
+        .drain(..allowed.min(thread.unsent.len()))
         .collect();
     if numbers.is_empty() {
         return Ok(());
@@ -410,6 +402,7 @@ pub(crate) fn release(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
     Ok(thread.save(tx, peer.id)?)
 }
 
+/// Gives a message that is still waiting its final state.
 fn give_up(
     tx: &mut Tx<'_>,
     peer: RelationshipId,
@@ -428,24 +421,23 @@ fn give_up(
 
 /// How many messages were ever stored, in all threads.
 pub(crate) fn count(tx: &Tx<'_>) -> StoreResult<u64> {
-    Ok(tx
-        .get::<LastPlace>(&Key::meta("threads"))?
-        .unwrap_or_default()
-        .0)
+    let LastPlace(rank) = tx.get(&Key::meta("threads"))?.unwrap_or_default();
+    Ok(rank)
 }
 
 /// Deletes the messages that a peer wrote, for a backup that they would crowd out.
 pub(crate) fn drop_received(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
     let messages = tx.scan_all::<Message>(&Key::messages_of(peer))?;
-    let received = Vec::from_iter(
-        messages
-            .iter()
-            .filter(|(_, message)| message.state == MessageState::Received),
-    );
+    let received: Vec<_> = messages
+        .iter()
+        .filter(|(_, message)| message.state == MessageState::Received)
+        .collect();
     if received.is_empty() {
         return Ok(());
     }
-    received.iter().for_each(|(key, _)| tx.delete(key));
+    for (key, _) in &received {
+        tx.delete(key);
+    }
 
     let mut thread = Thread {
         awaits_answer: false,

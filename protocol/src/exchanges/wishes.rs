@@ -21,8 +21,8 @@ pub(crate) use deal::{Means, choose, closed, heard_from, repeat_choices, restore
 pub(crate) use exported::add_to_export;
 pub use plan::{Plan, Preview};
 pub use publication::{BoxState, ChoicePost, Errands, Publish, Report, TakeQuotes, WishBox};
-use row::WishRow;
 pub use row::{Amount, DealState, Failure, Route};
+use row::{Deal, WishRow};
 pub use sending::{Draft, Follow, FollowView, Follows, SendTo};
 use strum::{EnumString, IntoStaticStr};
 
@@ -39,20 +39,21 @@ use crate::{
     sharing::clauses::sets,
     step::{
         task::Task,
-        tx::{StepError, StepResult, Tx},
+        tx::{StepResult, Tx},
     },
     wire::post::Need,
 };
 
 /// The most wishes that are open at once.
 pub const OPEN_MAX: usize = 64;
-/// The most wishes that are kept. The one that ended first makes room.
+/// The most wishes that are stored. The one that ended first is evicted.
 const KEPT_MAX: usize = 256;
 
 /// How far a wish has come.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumString, IntoStaticStr)]
 #[strum(serialize_all = "snake_case")]
 pub enum WishState {
+    /// It has not left this home.
     Private,
     /// It is to leave, and no market or company has it yet.
     Queued,
@@ -75,17 +76,25 @@ impl WishState {
 /// A wish as its owner sees it.
 #[derive(Clone, Debug)]
 pub struct WishView {
+    /// Our own id for it.
     pub id: IntentId,
+    /// What the user wants, in their own words. It never leaves.
     pub text: String,
+    /// What kind of thing is wanted.
     pub category: Category,
+    /// Where it is wanted.
     pub area: Option<Area>,
     /// The user's highest price.
     pub most: Option<Amount>,
+    /// When it was added.
     pub added: Timestamp,
+    /// When it expires.
     pub until: Timestamp,
     /// The name of the user's terms for it. `None` means the default.
     pub terms: Option<String>,
+    /// How far it has come.
     pub state: WishState,
+    /// When it ended, if it did.
     pub ended: Option<Timestamp>,
     /// What was published.
     pub published: Option<Need>,
@@ -101,8 +110,11 @@ pub struct WishView {
 /// A wish at one connected company.
 #[derive(Clone, Debug)]
 pub struct SentView {
+    /// The company's petname.
     pub peer: String,
+    /// What was sent to it.
     pub need: Need,
+    /// Whether it has acknowledged the wish.
     pub has_arrived: bool,
 }
 
@@ -111,25 +123,29 @@ pub struct SentView {
 pub struct DealView {
     /// The offer as the user saw it.
     pub offer: OfferView,
+    /// When the user chose it.
     pub at: Timestamp,
+    /// The fields that are lent for it.
     pub lends: Vec<FieldPath>,
+    /// The markets through which the seller is reached.
     pub route: Route,
     /// The seller's petname, once the user is connected with it.
     pub peer: Option<String>,
+    /// How far it has come.
     pub state: DealState,
 }
 
 fn view(tx: &Tx<'_>, wish: WishRow) -> StepResult<WishView> {
     let mut sent = Vec::new();
-    for one in PeerWish::copies(tx, &wish.copies)? {
-        let peer = Relationship::load(tx, one.relationship)?;
-        let own = log::own(tx, &peer)?;
-        let has_arrived = one
+    for copy in PeerWish::copies(tx, &wish.copies)? {
+        let peer = Relationship::load(tx, copy.relationship)?;
+        let own_log = log::own(tx, &peer)?;
+        let has_arrived = copy
             .entry
-            .is_none_or(|(log, sequence)| log != own.log || sequence <= own.acknowledged);
+            .is_none_or(|(log, sequence)| log != own_log.log || sequence <= own_log.acknowledged);
         sent.push(SentView {
             peer: peer.petname,
-            need: one.need,
+            need: copy.need,
             has_arrived,
         });
     }
@@ -138,7 +154,7 @@ fn view(tx: &Tx<'_>, wish: WishRow) -> StepResult<WishView> {
         Some(publication) if wish.is_open(tx.wall()) => publication
             .boxes
             .iter()
-            .map(|one| (one.market.clone(), one.is_posted))
+            .map(|wish_box| (wish_box.market.clone(), wish_box.is_posted))
             .collect::<Vec<_>>(),
         _ => Vec::new(),
     };
@@ -146,69 +162,65 @@ fn view(tx: &Tx<'_>, wish: WishRow) -> StepResult<WishView> {
     let state = match &wish.deal {
         Some(deal) if !matches!(deal.state, DealState::Failed(_)) => WishState::Chosen,
         _ if !wish.is_open(tx.wall()) => WishState::Closed,
-        _ if markets.iter().any(|(_, has)| *has) || sent.iter().any(|one| one.has_arrived) => {
+        _ if markets.iter().any(|(_, is_posted)| *is_posted)
+            || sent.iter().any(|sent| sent.has_arrived) =>
+        {
             WishState::Published
         }
         _ if markets.is_empty() && sent.is_empty() => WishState::Private,
         _ => WishState::Queued,
     };
 
-    let deal = wish.deal.map(|deal| {
-        let peer = Relationship::find_optional(tx, deal.peer)?.map(|peer| peer.petname);
-        let offer = deal.offer.view(tx, true)?;
-        Ok::<_, StepError>(DealView {
-            offer,
-            at: deal.at,
-            lends: deal.lends,
-            route: deal.route,
-            peer,
-            state: deal.state,
-        })
-    });
-
-    let WishRow {
-        id,
-        text,
-        category,
-        area,
-        most,
-        added,
-        until,
-        terms,
-        ended,
-        published,
-        ..
-    } = wish;
-    let deal = deal.transpose()?;
+    let deal = match wish.deal {
+        Some(deal) => Some(deal_view(tx, deal)?),
+        None => None,
+    };
 
     Ok(WishView {
-        id,
-        text,
-        category,
-        area,
-        most,
-        added,
-        until,
-        terms,
+        id: wish.id,
+        text: wish.text,
+        category: wish.category,
+        area: wish.area,
+        most: wish.most,
+        added: wish.added,
+        until: wish.until,
+        terms: wish.terms,
         state,
-        ended,
-        published,
+        ended: wish.ended,
+        published: wish.published,
         markets,
         sent,
         deal,
     })
 }
 
-/// Keeps a new wish at home.
+fn deal_view(tx: &Tx<'_>, deal: Deal) -> StepResult<DealView> {
+    let peer = Relationship::find_optional(tx, deal.peer)?.map(|peer| peer.petname);
+    let takes_terms = true;
+    Ok(DealView {
+        offer: deal.offer.view(tx, takes_terms)?,
+        at: deal.at,
+        lends: deal.lends,
+        route: deal.route,
+        peer,
+        state: deal.state,
+    })
+}
+
+/// Stores a new wish, which stays private until it is published or sent.
 #[derive(Debug)]
 pub struct Add {
+    /// What the user wants, in their own words. It never leaves.
     pub text: String,
+    /// What kind of thing is wanted.
     pub category: Category,
     /// It cannot leave without one.
     pub area: Option<Area>,
+    /// The user's highest price. It never leaves.
     pub most: Option<Amount>,
     /// At most the end of the thirtieth day from now, and thirty days if it is left out.
     pub until: Option<Timestamp>,
+    /// The name of the user's terms for it. `None` means the default.
     pub terms: Option<String>,
 }
 
@@ -220,7 +232,7 @@ impl Task for Add {
             text,
             category,
             area,
-            most,
+            most: price_max,
             until,
             terms,
         } = self;
@@ -242,29 +254,14 @@ impl Task for Add {
         let terms = terms
             .map(|name| sets::named(tx, &name).map(|set| set.name))
             .transpose()?;
-        let all = WishRow::all(tx)?;
-        if all.iter().filter(|wish| wish.ended.is_none()).count() >= OPEN_MAX {
-            return Err(Refusal::TooManyWishes {
-                most: OPEN_MAX as u64,
-            }
-            .into());
-        }
-
-        if all.len() >= KEPT_MAX {
-            // One whose box still has to be closed goes last.
-            let ended = all.iter().filter(|wish| wish.ended.is_some());
-            ended
-                .min_by_key(|wish| (wish.publication.is_some(), wish.ended))
-                .map(|old| old.remove(tx))
-                .transpose()?;
-        }
+        reserve_slot(tx)?;
 
         let wish = WishRow {
             id: IntentId::random(tx.rng),
             text,
             category,
             area,
-            most,
+            most: price_max,
             added: now,
             until,
             terms,
@@ -280,7 +277,27 @@ impl Task for Add {
     }
 }
 
-/// Lists all wishes that are kept, newest first.
+/// Refuses if too many wishes are open, and evicts an ended one if too many are stored.
+fn reserve_slot(tx: &mut Tx<'_>) -> StepResult<()> {
+    let wishes = WishRow::all(tx)?;
+    if wishes.iter().filter(|wish| wish.ended.is_none()).count() >= OPEN_MAX {
+        return Err(Refusal::TooManyWishes {
+            most: OPEN_MAX as u64,
+        }
+        .into());
+    }
+
+    if wishes.len() >= KEPT_MAX {
+        // One whose box still has to be closed goes last.
+        let ended = wishes.iter().filter(|wish| wish.ended.is_some());
+        if let Some(oldest) = ended.min_by_key(|wish| (wish.publication.is_some(), wish.ended)) {
+            oldest.remove(tx)?;
+        }
+    }
+    Ok(())
+}
+
+/// Lists all stored wishes, newest first.
 #[derive(Debug)]
 pub struct List;
 
@@ -288,9 +305,9 @@ impl Task for List {
     type Output = Vec<WishView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<WishView>> {
-        let mut all = WishRow::all(tx)?;
-        all.sort_by_key(|wish| std::cmp::Reverse(wish.added));
-        all.into_iter().map(|wish| view(tx, wish)).collect()
+        let mut wishes = WishRow::all(tx)?;
+        wishes.sort_by_key(|wish| std::cmp::Reverse(wish.added));
+        wishes.into_iter().map(|wish| view(tx, wish)).collect()
     }
 }
 

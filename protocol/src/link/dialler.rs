@@ -5,11 +5,13 @@
 //! does not, since a full node accepts and then closes, and a node with a wrong clock is refused
 //! each time. Repeated brief connections do not reset it either.
 //!
-//! A vendor may have entries for more peers than fit in memory. The store lists them all, and they
+//! A company may have entries for more peers than fit in memory. The store lists them all, and they
 //! take turns in its order. A peer's turn ends once it was reached, or two dials have failed.
 //!
-//! A peer that was full and dismissed us is dialled when the visit is due, or as soon as there is
-//! news for it.
+//! A peer that was full and dismissed us is dialled when the visit is due, or as soon as there are
+//! entries for it.
+//!
+//! Every `running` in this module is the present time on the monotonic clock.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -31,7 +33,8 @@ const PRESSED: Duration = Duration::from_secs(20);
 const PRESSED_CALLS: u32 = 64;
 /// How many peers are kept in memory at once.
 const CONTACTS_MAX: usize = 1_024;
-/// How many of these places go to peers taking their turn. The rest are for peers with new entries.
+/// How many of these are peers taking their turn. The rest of the capacity is for peers with new
+/// entries.
 pub(crate) const TURNS_MAX: usize = CONTACTS_MAX / 2;
 /// Failed dials before the next peer's turn. The second uses the pairing's keys, since a restored
 /// peer has no others.
@@ -43,33 +46,57 @@ const BRIEF: Duration = Duration::from_secs(10);
 /// Concurrent dials. The network allows 16 with two addresses each, and one is kept for pairing.
 const DIALS_MAX: usize = 15;
 
+/// Why a peer could not be reached.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum DialProblem {
+    /// Nobody answered, or only somebody who may not be the peer.
+    Unreachable,
+    /// A node at the peer's address refused our hello.
+    Refused,
+    /// The peer broke the protocol.
+    Misbehaved,
+}
+
+impl DialProblem {
+    const fn message_id(self) -> &'static str {
+        match self {
+            Self::Unreachable => "peer-unreachable",
+            Self::Refused => "peer-refused",
+            Self::Misbehaved => "peer-misbehaved",
+        }
+    }
+}
+
+/// The state of dialling one peer.
 #[derive(Debug, Default)]
 struct Wanted {
+    /// Consecutive failures, which set the backoff.
     failures: u32,
     /// Consecutive hellos that it refused.
     refusals: u32,
     /// Hellos through a market that failed since the last sync. The market may have failed them.
     unanswered: u32,
-    /// Whether a company has said since the last sync that it does not know a hello's keys.
+    /// Whether a company has answered since the last sync that it does not know a hello's keys.
     was_denied: bool,
     /// When it refused the first hello.
     refused_since: Option<Duration>,
-    problem: Option<(&'static str, Timestamp)>,
+    /// The last failure, and its time.
+    problem: Option<(DialProblem, Timestamp)>,
     /// When the first sync of this connection succeeded.
     reached: Option<Duration>,
     /// Consecutive brief connections.
     brief: u32,
     /// Dials since the last successful sync.
     calls: u32,
-    /// None while connected, or while a dial is under way.
+    /// When to dial. `None` while connected, or while a dial is in flight.
     next: Option<Duration>,
-    /// When to return if the peer hangs up now, since its last message was a dismissal.
+    /// When to return if the peer disconnects now, since its last message was a dismissal.
     dismissal: Option<Now>,
     /// Set from a dismissal until the next dial succeeds or fails.
     visit: Option<Visit>,
 }
 
-/// The next call to a peer that dismissed us.
+/// The next dial to a peer that dismissed us.
 #[derive(Clone, Copy, Debug)]
 struct Visit {
     /// Its time on the wall clock, which counts too because the monotonic one stops while a laptop
@@ -83,7 +110,7 @@ struct Visit {
 pub struct Dialler {
     wanted: BTreeMap<RelationshipId, Wanted>,
     dials: BTreeMap<OutboundId, RelationshipId>,
-    /// Whether peers are evicted for others, as a vendor's are. A person has few, and keeps them.
+    /// Whether peers are evicted for others, as a company's are. A person has few, and keeps them.
     takes_turns: bool,
     /// When to read the next waiting peers from the store; none if all are in memory.
     next_turn: Option<Duration>,
@@ -95,7 +122,7 @@ pub struct Dialler {
 }
 
 impl Dialler {
-    /// An empty dialler. A vendor's waiting peers are read from the store later.
+    /// An empty dialler. A company's waiting peers are read from the store later.
     #[must_use]
     pub fn of(kind: NodeKind, running: Duration) -> Self {
         let takes_turns = kind == NodeKind::Vendor;
@@ -131,12 +158,12 @@ impl Dialler {
         }
     }
 
-    /// The cursor from which to read the next waiting peers, if that is due.
+    /// The cursor after which to read the next waiting peers, if that is due. `Some(None)` starts
+    /// at the beginning of the list.
     #[must_use]
     pub fn turn(&self, running: Duration) -> Option<Option<RelationshipId>> {
-        self.next_turn
-            .filter(|at| *at <= running)
-            .map(|_| self.last_turn)
+        let is_due = self.next_turn.is_some_and(|at| at <= running);
+        is_due.then_some(self.last_turn)
     }
 
     /// Adds as many of the next waiting peers as fit. `next` holds [`TURNS_MAX`] of them, or fewer
@@ -146,25 +173,28 @@ impl Dialler {
             self.make_room();
         }
 
-        let is_first = self.last_turn.is_none();
-        let mut is_last = next.len() < TURNS_MAX;
+        let starts_round = self.last_turn.is_none();
+        let mut ends_round = next.len() < TURNS_MAX;
         for peer in next {
             if self.wanted.len() >= TURNS_MAX && !self.wanted.contains_key(peer) {
-                is_last = false;
+                ends_round = false;
                 break;
             }
             self.want(*peer, running);
             self.last_turn = Some(*peer);
         }
 
-        self.next_turn = match (is_first, is_last) {
+        self.next_turn = match (starts_round, ends_round) {
+            // The whole list fits in memory, so it need not be read again.
             (true, true) => None,
             (false, true) => Some(running + LONGEST),
             (_, false) => Some(running + TURN),
         };
-        if is_last {
+        if ends_round {
             self.last_turn = None;
-            self.rounds = self.rounds.saturating_add(u32::from(!is_first));
+            if !starts_round {
+                self.rounds = self.rounds.saturating_add(1);
+            }
         }
     }
 
@@ -201,7 +231,7 @@ impl Dialler {
         self.wanted.remove(&peer);
     }
 
-    /// The peer whose dial has been due the longest.
+    /// Takes the peer whose dial has been due the longest, unless too many dials are in flight.
     pub(crate) fn take_due(&mut self, running: Duration) -> Option<RelationshipId> {
         if self.dials.len() >= DIALS_MAX {
             return None;
@@ -213,10 +243,9 @@ impl Dialler {
             .filter(|(_, contact)| contact.next.is_some_and(|next| next <= running));
         let (peer, contact) = due.min_by_key(|(_, contact)| contact.next)?;
         contact.next = None;
-        contact
-            .visit
-            .iter_mut()
-            .for_each(|visit| visit.is_begun = true);
+        if let Some(visit) = &mut contact.visit {
+            visit.is_begun = true;
+        }
         Some(*peer)
     }
 
@@ -238,8 +267,8 @@ impl Dialler {
             .unwrap_or_default()
     }
 
-    /// Whether a node has answered in the peer's place since the last sync, and refused our hello
-    /// or hung up.
+    /// Whether another node may have answered at the peer's address since the last sync, because a
+    /// hello was refused or connections kept dropping.
     #[must_use]
     pub(crate) fn met_stranger(&self, peer: RelationshipId) -> bool {
         self.wanted
@@ -247,18 +276,16 @@ impl Dialler {
             .is_some_and(|contact| contact.refusals > 0 || contact.brief > 1)
     }
 
-    /// Shortens the wait after a failure, because an end has to reach the peer. This lasts about
-    /// forty minutes.
+    /// Shortens the wait after a failure, because the end of a grant has to reach the peer. This
+    /// lasts about forty minutes.
     pub fn press(&mut self, peer: RelationshipId, running: Duration) {
-        if let Some(contact) = self
-            .wanted
-            .get_mut(&peer)
-            .filter(|contact| contact.failures <= PRESSED_CALLS)
+        if let Some(contact) = self.wanted.get_mut(&peer)
+            && contact.failures <= PRESSED_CALLS
+            && let Some(next) = contact.next
         {
             // A share of the wait is kept, and with it the jitter.
-            contact.next = contact
-                .next
-                .map(|next| next.min(running + PRESSED + next.saturating_sub(running) / 16));
+            let jitter = next.saturating_sub(running) / 16;
+            contact.next = Some(next.min(running + PRESSED + jitter));
         }
     }
 
@@ -279,18 +306,19 @@ impl Dialler {
         self.dials.remove(&outbound_id)
     }
 
-    /// Records a failed dial. `why` is a message id.
+    /// Records a failed dial, and schedules the next after the backoff. While other peers wait for
+    /// their turn, a peer that has had its dials is dropped instead.
     pub fn failed(
         &mut self,
         peer: RelationshipId,
-        why: &'static str,
+        problem: DialProblem,
         now: Now,
         rng: &mut dyn CryptoRng,
     ) {
         if let Some(contact) = self.wanted.get_mut(&peer) {
             let wait = backoff(contact.failures, rng);
             contact.failures = contact.failures.saturating_add(1);
-            contact.problem = Some((why, now.wall));
+            contact.problem = Some((problem, now.wall));
             contact.visit = None;
             contact.next = Some(now.running + wait);
             if self.next_turn.is_some() && contact.failures >= CALLS_A_TURN {
@@ -299,15 +327,15 @@ impl Dialler {
         }
     }
 
-    /// Records that our hello was refused. `why` is a message id.
+    /// Records that our hello was refused, which is also a failed dial.
     pub fn refused(
         &mut self,
         peer: RelationshipId,
-        why: &'static str,
+        problem: DialProblem,
         now: Now,
         rng: &mut dyn CryptoRng,
     ) {
-        self.failed(peer, why, now, rng);
+        self.failed(peer, problem, now, rng);
         if let Some(contact) = self.wanted.get_mut(&peer) {
             contact.refusals = contact.refusals.saturating_add(1);
             contact.refused_since.get_or_insert(now.running);
@@ -318,21 +346,22 @@ impl Dialler {
     /// backup, and the next hello has the keys for that.
     pub(crate) fn denied(&mut self, peer: RelationshipId, running: Duration) {
         if let Some(contact) = self.wanted.get_mut(&peer)
-            && !std::mem::replace(&mut contact.was_denied, true)
+            && !contact.was_denied
         {
+            contact.was_denied = true;
             contact.start_over(running, running + FIRST);
         }
     }
 
     /// Records that a hello through a market failed, which is no refusal.
     pub(crate) fn unanswered(&mut self, peer: RelationshipId, now: Now, rng: &mut dyn CryptoRng) {
-        self.failed(peer, "peer-unreachable", now, rng);
+        self.failed(peer, DialProblem::Unreachable, now, rng);
         if let Some(contact) = self.wanted.get_mut(&peer) {
             contact.unanswered = contact.unanswered.saturating_add(1);
         }
     }
 
-    /// How many hellos in a row have failed, by any way.
+    /// How many hellos in a row have failed, directly or through a market.
     #[must_use]
     pub(crate) fn failed_hellos(&self, peer: RelationshipId) -> u32 {
         self.wanted.get(&peer).map_or(0, |contact| {
@@ -346,7 +375,7 @@ impl Dialler {
         self.wanted.get(&peer).map_or(0, |contact| contact.refusals)
     }
 
-    /// For how long it has refused all of them.
+    /// For how long a peer has refused every hello.
     #[must_use]
     pub(crate) fn refused_for(&self, peer: RelationshipId, running: Duration) -> Duration {
         let since = self
@@ -359,7 +388,8 @@ impl Dialler {
     /// The message id and time of the last failure to reach a peer.
     #[must_use]
     pub fn problem(&self, peer: RelationshipId) -> Option<(&'static str, Timestamp)> {
-        self.wanted.get(&peer)?.problem
+        let (problem, at) = self.wanted.get(&peer)?.problem?;
+        Some((problem.message_id(), at))
     }
 
     /// Records that the peer answered a hello, which suspends dialling it.
@@ -389,30 +419,35 @@ impl Dialler {
     /// Records a disconnect. The backoff grows if no sync succeeded since the last one, as the peer
     /// may be refusing our entries.
     pub fn lost(&mut self, peer: RelationshipId, running: Duration, rng: &mut dyn CryptoRng) {
-        if let Some(contact) = self.wanted.get_mut(&peer)
-            && contact.next.is_none()
-        {
-            if contact
-                .reached
-                .take()
-                .is_some_and(|since| running >= since + BRIEF)
-            {
-                contact.brief = 0;
-                contact.failures = 0;
-            } else {
-                contact.brief = contact.brief.saturating_add(1);
-            }
-
-            contact.visit = None;
-            let wait = backoff(contact.failures, rng);
-            // One dropped connection is retried soon. Repeated drops get the full backoff.
-            contact.next = Some(running + if contact.brief > 1 { wait } else { wait / 4 });
-            contact.failures = contact.failures.saturating_add(1);
+        let Some(contact) = self.wanted.get_mut(&peer) else {
+            return;
+        };
+        if contact.next.is_some() {
+            return;
         }
+
+        let synced_at = contact.reached.take();
+        if synced_at.is_some_and(|since| running >= since + BRIEF) {
+            contact.brief = 0;
+            contact.failures = 0;
+        } else {
+            contact.brief = contact.brief.saturating_add(1);
+        }
+
+        // One dropped connection is retried soon. Repeated drops get the full backoff.
+        let full_wait = backoff(contact.failures, rng);
+        let wait = if contact.brief > 1 {
+            full_wait
+        } else {
+            full_wait / 4
+        };
+        contact.next = Some(running + wait);
+        contact.failures = contact.failures.saturating_add(1);
+        contact.visit = None;
     }
 
-    /// Records that the peer is about to hang up, and expects us back after `wait`. Any later sync
-    /// undoes this.
+    /// Records that the peer is about to disconnect, and expects us back after `wait`. Any later
+    /// sync undoes this.
     pub(crate) fn dismissed(&mut self, peer: RelationshipId, wait: Duration, now: Now) {
         if let Some(contact) = self.wanted.get_mut(&peer) {
             contact.dismissal = Some(Now {
@@ -424,24 +459,24 @@ impl Dialler {
 
     /// Called after [`Self::lost`]. If the peer dismissed us and has all our entries, the visit
     /// replaces the backoff.
-    pub(crate) fn follow_dismissal(&mut self, peer: RelationshipId, has_all: bool) {
+    pub(crate) fn follow_dismissal(&mut self, peer: RelationshipId, has_all_entries: bool) {
         if let Some(contact) = self.wanted.get_mut(&peer)
-            && let Some(back) = contact.dismissal.take()
-            && has_all
+            && let Some(return_at) = contact.dismissal.take()
+            && has_all_entries
         {
             let visit = Some(Visit {
-                at: back.wall,
+                at: return_at.wall,
                 is_begun: false,
             });
             *contact = Wanted {
-                next: Some(back.running),
+                next: Some(return_at.running),
                 visit,
                 ..Wanted::default()
             };
         }
     }
 
-    /// When we call a peer that dismissed us, at the latest. `None` for all others, and once a dial
+    /// When we dial a peer that dismissed us, at the latest. `None` for all others, and once a dial
     /// has failed.
     #[must_use]
     pub fn next_visit(&self, peer: RelationshipId) -> Option<Timestamp> {
@@ -468,7 +503,8 @@ impl Dialler {
         }
     }
 
-    /// When the next dial is due.
+    /// When the next dial or turn is due, on the monotonic clock. `None` while no further dial may
+    /// start.
     #[must_use]
     pub fn next_at(&self) -> Option<Duration> {
         if self.dials.len() >= DIALS_MAX {
@@ -496,10 +532,12 @@ impl Wanted {
 
 /// The wait after so many failures, with jitter between half and all of the interval.
 fn backoff(failures: u32, rng: &mut dyn CryptoRng) -> Duration {
-    let whole = FIRST.saturating_mul(1 << failures.min(9)).min(LONGEST);
+    let interval = FIRST.saturating_mul(1 << failures.min(9)).min(LONGEST);
+
     let mut random = [0; 2];
     rng.fill_bytes(&mut random);
-    whole / 2 + (whole / 2).mul_f64(f64::from(u16::from_le_bytes(random)) / f64::from(u16::MAX))
+    let fraction = f64::from(u16::from_le_bytes(random)) / f64::from(u16::MAX);
+    interval / 2 + (interval / 2).mul_f64(fraction)
 }
 
 #[cfg(test)]
@@ -561,7 +599,7 @@ pub(super) mod tests {
                 wall: Timestamp::default(),
                 running: Duration::ZERO,
             };
-            dialler.failed(peer, "peer-unreachable", now, &mut rng);
+            dialler.failed(peer, DialProblem::Unreachable, now, &mut rng);
         }
         assert!(dialler.next_at().unwrap() >= Duration::from_secs(16));
 
@@ -595,7 +633,7 @@ pub(super) mod tests {
             assert_eq!(dialler.take_due(running), Some(peer));
             dialler.failed(
                 peer,
-                "peer-unreachable",
+                DialProblem::Unreachable,
                 Now {
                     wall: Timestamp::default(),
                     running,
@@ -635,7 +673,7 @@ pub(super) mod tests {
         for call in 0..10 {
             dialler.dialling(OutboundId(call), peer);
             dialler.dialled(OutboundId(call));
-            dialler.failed(peer, "peer-unreachable", now, &mut rng);
+            dialler.failed(peer, DialProblem::Unreachable, now, &mut rng);
         }
         assert_eq!(
             (dialler.take_due(FIRST), dialler.turn_of(peer) % 2),
@@ -735,8 +773,8 @@ pub(super) mod tests {
             dialler.take_turn(&peers[..TURNS_MAX], Duration::ZERO);
             assert_eq!(dialler.turn_of(peers[0]), first);
             for peer in &peers[..TURNS_MAX] {
-                dialler.failed(*peer, "peer-unreachable", now, &mut rng);
-                dialler.failed(*peer, "peer-unreachable", now, &mut rng);
+                dialler.failed(*peer, DialProblem::Unreachable, now, &mut rng);
+                dialler.failed(*peer, DialProblem::Unreachable, now, &mut rng);
             }
             dialler.take_turn(&peers[TURNS_MAX..], Duration::ZERO);
         }
@@ -752,7 +790,7 @@ pub(super) mod tests {
             wall: Timestamp::default(),
             running: Duration::ZERO,
         };
-        dialler.failed(peer, "peer-unreachable", now, &mut rng);
+        dialler.failed(peer, DialProblem::Unreachable, now, &mut rng);
         assert!(dialler.problem(peer).is_some());
         dialler.reached(peer, Duration::ZERO);
         assert_eq!(dialler.problem(peer), None);

@@ -1,8 +1,9 @@
-//! Recognises the hints that are meant for us, and limits how often we send one.
+//! Recognises the gossip hints that are meant for us, and limits how often we send one
+//! (`docs/PROTOCOL.md` §17).
 //!
-//! The tags of the last, this and the next hour are kept for every relationship, and nothing else
-//! is kept for one that is not connected. They are computed a page at a time, so that a node with a
-//! hundred thousand relationships starts at once.
+//! The tags of the last, this and the next hour are cached for every relationship, and nothing else
+//! is cached for one that is not connected. They are computed a page at a time, so that a node with
+//! a hundred thousand relationships starts at once.
 
 use std::{
     collections::{BTreeMap, HashMap},
@@ -33,7 +34,9 @@ pub struct Hints {
     hour: Option<u64>,
     /// How far the tags of this hour are computed; none if all are.
     cursor: Option<Option<RelationshipId>>,
+    /// When we last sent a hint to each peer.
     sent: BTreeMap<RelationshipId, Duration>,
+    /// When we last acted on a hint from each peer.
     followed: BTreeMap<RelationshipId, Duration>,
     /// The expiry of the newest hint accepted from each peer, for detecting replays.
     taken: BTreeMap<RelationshipId, Timestamp>,
@@ -67,7 +70,7 @@ impl Hints {
         Ok(self.cursor.is_some())
     }
 
-    /// Listens for a relationship that is new, or has new keys.
+    /// Adds the tags of a relationship that is new, or has new keys.
     pub fn learn(&mut self, relationship: &Relationship, tx: &Tx<'_>) {
         if relationship.state != PeerState::Closed {
             self.add(
@@ -80,19 +83,20 @@ impl Hints {
     }
 
     fn add(&mut self, id: RelationshipId, key: &SecretKey, side: Side, hour: u64) {
-        let from_inviter = side == Side::Scanner;
-        let present = hint::tag(key, hour, from_inviter);
+        let sender = side.role().other();
+        let current_tag = hint::tag(key, hour, sender);
         // A peer can trigger this for the same tags any number of times.
-        if self.tags.contains_key(&present) {
+        if self.tags.contains_key(&current_tag) {
             return;
         }
 
-        let place =
+        let index =
             u32::try_from(self.peers.len()).expect("no disk holds four billion relationships");
         self.peers.push(id);
-        self.tags.insert(present, place);
-        for other in [hour.saturating_sub(1), hour + 1] {
-            self.tags.insert(hint::tag(key, other, from_inviter), place);
+        self.tags.insert(current_tag, index);
+        for other_hour in [hour.saturating_sub(1), hour + 1] {
+            self.tags
+                .insert(hint::tag(key, other_hour, sender), index);
         }
     }
 
@@ -106,21 +110,21 @@ impl Hints {
         };
 
         for key in [Key::hint_key(id), Key::former_hint_key(id)] {
-            if tx
-                .get::<HintKeyRow>(&key)?
-                .is_some_and(|row| hint.is_proved_by(&row.key.key()))
-            {
+            let Some(row) = tx.get::<HintKeyRow>(&key)? else {
+                continue;
+            };
+            if hint.is_proved_by(&row.key.key()) {
                 let is_new = self.take_once(id, hint.expires, tx.wall());
-                return Ok(
-                    (is_new && within_bounds(&mut self.followed, id, tx.now.running)).then_some(id),
-                );
+                let is_accepted = is_new && within_bounds(&mut self.followed, id, tx.now.running);
+                return Ok(is_accepted.then_some(id));
             }
         }
         Ok(None)
     }
 
     fn whose(&self, tag: [u8; 16]) -> Option<RelationshipId> {
-        Some(self.peers[usize::try_from(*self.tags.get(&tag)?).ok()?])
+        let index = usize::try_from(*self.tags.get(&tag)?).ok()?;
+        Some(self.peers[index])
     }
 
     /// Remembers a hint until it expires. Returns whether it is newer than all earlier ones from
@@ -140,7 +144,8 @@ impl Hints {
         is_new
     }
 
-    /// A hint for a peer that is not connected, if it is time for one: topic and bytes.
+    /// Makes a hint for a peer that is not connected, unless it had one recently. Returns the topic
+    /// and the bytes to publish.
     pub fn send(
         &mut self,
         tx: &Tx<'_>,
@@ -151,41 +156,40 @@ impl Hints {
         let is_useless = relationship
             .told_profile
             .as_ref()
-            .is_some_and(|told| told.addresses.is_empty());
+            .is_some_and(|profile| profile.addresses.is_empty());
         if is_useless || !within_bounds(&mut self.sent, relationship.id, tx.now.running) {
             return Ok(None);
         }
 
         let bytes = hint::encode(
             &relationship.key_to_hint(tx)?,
-            relationship.side == Side::Inviter,
+            relationship.side.role(),
             tx.wall(),
         );
         Ok(Some((relationship.their_profile.mailbox, bytes)))
     }
 }
 
-/// Allows one hint per peer in [`HINT_EVERY`]. Older entries are evicted, so the table stays
-/// bounded.
+/// Records a hint and returns `true`, unless the peer had one within [`HINT_EVERY`]. Older entries
+/// are evicted, so the table stays bounded.
 fn within_bounds(
-    last: &mut BTreeMap<RelationshipId, Duration>,
+    last_hints: &mut BTreeMap<RelationshipId, Duration>,
     relationship: RelationshipId,
     running: Duration,
 ) -> bool {
-    if last
-        .get(&relationship)
-        .is_some_and(|last| running < *last + HINT_EVERY)
-    {
-        return false;
-    }
-    if last.len() >= KEPT {
-        last.retain(|_, at| running < *at + HINT_EVERY);
-    }
-    if last.len() >= KEPT {
+    let is_recent = |at: &Duration| running < *at + HINT_EVERY;
+    if last_hints.get(&relationship).is_some_and(is_recent) {
         return false;
     }
 
-    last.insert(relationship, running);
+    if last_hints.len() >= KEPT {
+        last_hints.retain(|_, at| is_recent(at));
+    }
+    if last_hints.len() >= KEPT {
+        return false;
+    }
+
+    last_hints.insert(relationship, running);
     true
 }
 
@@ -231,7 +235,11 @@ mod tests {
             while hints.refresh(tx).unwrap() {}
             let key = Relationship::load(tx, peers[1].ours).unwrap().hint_key();
             for (hours, is_known) in [(0, false), (1, true), (2, true), (3, true), (4, false)] {
-                let tag = hint::tag(&key, hint::hour(tx.wall()) - 2 + hours, false);
+                let tag = hint::tag(
+                    &key,
+                    hint::hour(tx.wall()) - 2 + hours,
+                    Side::Scanner.role(),
+                );
                 assert_eq!(
                     hints.whose(tag),
                     is_known.then_some(peers[1].ours),
@@ -248,7 +256,7 @@ mod tests {
         let honest = |tx: &Tx<'_>| {
             hint::encode(
                 &Relationship::load(tx, id).unwrap().hint_key(),
-                false,
+                Side::Scanner.role(),
                 tx.wall(),
             )
         };

@@ -35,6 +35,9 @@ use crate::{
 
 /// Checks all writes of a step.
 ///
+/// # Errors
+/// `StoreFault` if a row can't be read.
+///
 /// # Panics
 /// If the step would break an invariant.
 pub fn hold(tx: &Tx<'_>) -> StoreResult<()> {
@@ -50,100 +53,99 @@ pub fn hold(tx: &Tx<'_>) -> StoreResult<()> {
     Ok(())
 }
 
+/// Checks that our log to a peer never goes back, and is replaced only when it ends.
 fn own_log(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
-    let Some(now) = tx.get::<OwnLog>(key)? else {
+    let Some(new) = tx.get::<OwnLog>(key)? else {
         return Ok(());
     };
-    let Some(was) = tx.before::<OwnLog>(key)? else {
+    let Some(old) = tx.before::<OwnLog>(key)? else {
         return Ok(());
     };
 
-    if was.log != now.log {
+    if old.log != new.log {
         assert!(
-            ended(tx, key, was.log)?,
+            ended(tx, key, old.log)?,
             "I4: our log to a peer became another"
         );
-        assert!(now.acknowledged == 0, "I4: a peer has what we never wrote");
+        assert!(new.acknowledged == 0, "I4: a peer has what we never wrote");
         return Ok(());
     }
-    assert!(now.next >= was.next, "I4: our own log went back");
+    assert!(new.next >= old.next, "I4: our own log went back");
     assert!(
-        now.acknowledged >= was.acknowledged,
+        new.acknowledged >= old.acknowledged,
         "I4: what a peer has of our log went back"
     );
     Ok(())
 }
 
+/// Checks that a peer's log and its head never go back, and that the log is replaced only when it
+/// ends.
 fn their_log(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
-    let Some(now) = tx.get::<TheirLog>(key)? else {
+    let Some(new) = tx.get::<TheirLog>(key)? else {
         return Ok(());
     };
-    let Some(was) = tx.before::<TheirLog>(key)? else {
+    let Some(old) = tx.before::<TheirLog>(key)? else {
         return Ok(());
     };
 
-    if was.log != now.log {
+    if old.log != new.log {
         assert!(
-            ended(tx, key, was.log)?,
+            ended(tx, key, old.log)?,
             "I4: a peer's log to us became another"
         );
         return Ok(());
     }
-    assert!(now.next >= was.next, "I4: a peer's log went back");
+    assert!(new.next >= old.next, "I4: a peer's log went back");
 
     let height = |log: &TheirLog| log.head.map(|head| (head.sequence, head.at));
-    let was = height(&was);
-    let now = height(&now);
-    assert!(now >= was, "I4: the highest head of a peer went back");
+    assert!(
+        height(&new) >= height(&old),
+        "I4: the highest head of a peer went back"
+    );
     Ok(())
 }
 
 /// Whether a log ended in this very step, which allows another to begin.
 fn ended(tx: &Tx<'_>, key: &Key, log: LogId) -> StoreResult<bool> {
-    let row = Key::incarnation(RelationshipId::from_bytes(key.sixteen(0)));
-    let holds = |row: Option<Incarnation>| {
+    let key = Key::incarnation(key.relationship_id());
+    let lists_as_former = |row: Option<Incarnation>| {
         row.is_some_and(|row| row.former.iter().any(|former| former.log == log))
     };
-    Ok(holds(tx.get(&row)?) && !holds(tx.before(&row)?))
+    Ok(lists_as_former(tx.get(&key)?) && !lists_as_former(tx.before(&key)?))
 }
 
 /// Checks that a grant's terms never change, and that its end and revocations are never undone.
 fn grant(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
-    let Some(was) = tx.before::<Grant>(key)? else {
+    let Some(old) = tx.before::<Grant>(key)? else {
         return Ok(());
     };
 
-    let Some(now) = Grant::find(tx, was.relationship, was.id)? else {
-        let is_known = tx.has(&Key::relationship(was.relationship))?;
+    let Some(new) = Grant::find(tx, old.relationship, old.id)? else {
+        let is_known = tx.has(&Key::relationship(old.relationship))?;
         assert!(!is_known, "I2: a grant is dropped while its peer is known");
         return Ok(());
     };
     assert!(
-        was.ended.is_none() || now.ended.is_some(),
+        old.ended.is_none() || new.ended.is_some(),
         "I2: a grant that ended goes on"
     );
 
-    let forgotten = was.selectors.iter().zip(&now.selectors);
-    let forgotten = forgotten
-        .filter(|(was, now)| was.taken_back.is_some() && now.taken_back.is_none())
-        .count();
-    assert!(
-        forgotten == 0,
-        "I2: it is forgotten that a selector was taken back"
-    );
+    for (old, new) in old.selectors.iter().zip(&new.selectors) {
+        assert!(
+            old.taken_back.is_none() || new.taken_back.is_some(),
+            "I2: it is forgotten that a selector was taken back"
+        );
+    }
 
-    let same = was.direction == now.direction
-        && was.agreement == now.agreement
-        && was
-            .selectors
-            .iter()
-            .map(|lent| &lent.selector)
-            .eq(now.selectors.iter().map(|lent| &lent.selector))
-        && was.not_after == now.not_after;
-    assert!(
-        same && was.purpose == now.purpose && was.mode == now.mode,
-        "I3: what was agreed became something else"
-    );
+    let old_selectors = old.selectors.iter().map(|lent| &lent.selector);
+    let new_selectors = new.selectors.iter().map(|lent| &lent.selector);
+    let has_same_terms = old.direction == new.direction
+        && old.agreement == new.agreement
+        && old_selectors.eq(new_selectors)
+        && old.not_after == new.not_after
+        && old.purpose == new.purpose
+        && old.mode == new.mode;
+    assert!(has_same_terms, "I3: what was agreed became something else");
     Ok(())
 }
 
@@ -155,15 +157,15 @@ fn flight(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
 
     if tx
         .before::<FlightRow>(key)?
-        .is_some_and(|was| was.grant == row.grant)
+        .is_some_and(|old| old.grant == row.grant)
     {
         // The row is only being resealed. If its grant has expired, a later step withdraws the
         // payload.
         return Ok(());
     }
 
-    let log = LogId::from_bytes(key.sixteen(0));
-    let sequence = key.number(16);
+    let log = LogId::from_bytes(key.first_id());
+    let sequence = key.sequence();
     let Some(ShownRow {
         relationship: id, ..
     }) = tx.get(&Key::grant_id(row.grant))?
@@ -171,13 +173,13 @@ fn flight(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
         panic!("I1: something is lent under no grant");
     };
 
-    let is_theirs = tx
+    let is_log_to_holder = tx
         .get::<OwnLog>(&Key::own_log(id))?
         .is_some_and(|own| own.log == log);
-    if !is_theirs || tx.has(&Key::entry(id.scope(log), sequence, EntryPart::Payload))? {
+    if !is_log_to_holder || tx.has(&Key::entry(id.scope(log), sequence, EntryPart::Payload))? {
         let grant = lends(tx, id, row.grant)?;
         assert!(
-            is_theirs && grant.relationship == id,
+            is_log_to_holder && grant.relationship == id,
             "I3: what is lent to one peer would go to another"
         );
         assert!(
@@ -206,7 +208,7 @@ fn lends(tx: &Tx<'_>, relationship: RelationshipId, id: GrantId) -> StoreResult<
 /// last step. It cannot have been revoked, since revoking withdraws payloads in the same step.
 ///
 /// # Panics
-/// If something would leave that was taken back, or to another peer.
+/// If the payload was revoked, or is covered by no grant to this peer.
 pub(crate) fn may_leave(
     tx: &Tx<'_>,
     relationship: &Relationship,
@@ -215,25 +217,24 @@ pub(crate) fn may_leave(
     let own = tx
         .get::<OwnLog>(&Key::own_log(relationship.id))?
         .expect("I3: something would leave in no log");
-    let flight = tx.get::<FlightRow>(&Key::flight(own.log, sequence))?;
-    let peer = relationship.id;
-    let entry = (own.log, sequence);
-    if flight.is_none()
-        && (parcel::is_part(tx, peer, entry)? || PeerWish::is_told_in(tx, peer, entry)?)
-    {
-        return Ok(relationship.frozen.is_none());
+    if let Some(flight) = tx.get::<FlightRow>(&Key::flight(own.log, sequence))? {
+        let grant = lends(tx, relationship.id, flight.grant)?;
+        return Ok(grant.is_active(tx.wall()));
     }
 
-    if flight.is_none()
-        && let Some(is_linked) = devices::state_sent_in(tx, relationship, entry)?
-    {
+    // Only these kinds of payloads need no grant.
+    let peer = relationship.id;
+    let entry = (own.log, sequence);
+    if parcel::is_part(tx, peer, entry)? || PeerWish::is_told_in(tx, peer, entry)? {
+        return Ok(relationship.frozen.is_none());
+    }
+    if let Some(is_linked) = devices::state_sent_in(tx, relationship, entry)? {
         return Ok(is_linked);
     }
-    if flight.is_none() && threads::is_said_in(tx, peer, sequence)? {
+    if threads::is_said_in(tx, peer, sequence)? {
         // While values are paused, the reader may be a thief with a backup.
         return Ok(relationship.frozen.is_none() && relationship.doubts.paused_until.is_none());
     }
 
-    let flight = flight.expect("I1: something would leave under no grant");
-    Ok(lends(tx, relationship.id, flight.grant)?.is_active(tx.wall()))
+    panic!("I1: something would leave under no grant");
 }

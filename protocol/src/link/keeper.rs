@@ -1,7 +1,7 @@
-//! Decides when to look whether a peer needs a kept message.
+//! Decides when to check whether a peer needs a kept message (`docs/PROTOCOL.md` §27.4).
 //!
 //! A peer has one post in flight at a time. Posts are five seconds apart, and the first comes five
-//! seconds after a session or a start, so that a session has time to begin. Only the end of a loan
+//! seconds after a session or a start, so that a session has time to begin. Only the end of a grant
 //! does not wait.
 
 use std::{
@@ -40,10 +40,20 @@ pub(crate) struct Flight {
     pub(crate) size_bytes: usize,
 }
 
+/// How a post ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum PostOutcome {
+    /// A market stored it.
+    Stored,
+    Failed,
+}
+
+/// The schedule of one peer.
 #[derive(Debug, Default)]
 struct Plan {
-    /// When to look next.
+    /// When to check the peer next.
     at: Option<Duration>,
+    /// No ordinary check happens before this time.
     rests_until: Duration,
     is_in_flight: bool,
     failures: u32,
@@ -63,48 +73,52 @@ pub(crate) struct Keeper {
 
 impl Keeper {
     pub(crate) fn new(running: Duration) -> Self {
-        let plans = BTreeMap::new();
-        let flights = BTreeMap::new();
-        let shares = Shares::new(shares::KEPT);
         Self {
             started: running,
-            plans,
+            plans: BTreeMap::new(),
             queue: BTreeSet::new(),
-            flights,
-            shares,
+            flights: BTreeMap::new(),
+            shares: Shares::new(shares::KEPT),
         }
     }
 
-    /// Looks at a peer by this time, or when its rest is over.
+    /// Schedules a check of a peer by this time, or as soon after it as the delays allow.
     pub(crate) fn plan(&mut self, peer: RelationshipId, at: Duration) {
         self.hurry(peer, at.max(self.rests_until(peer)));
     }
 
-    /// Looks at a peer by this time, without a rest.
+    /// Schedules a check of a peer by this time, whatever the delays.
     pub(crate) fn hurry(&mut self, peer: RelationshipId, at: Duration) {
         self.change(peer, |plan| {
-            plan.at = Some(plan.at.map_or(at, |known| known.min(at)))
+            plan.at = Some(plan.at.map_or(at, |planned| planned.min(at)))
         });
     }
 
-    /// Looks at all peers again, since the machine may have slept or be back online.
+    /// Schedules a check of all peers, since the machine may have slept or be back online.
     pub(crate) fn plan_all(&mut self, running: Duration) {
-        for peer in Vec::from_iter(self.plans.keys().copied()) {
+        let peers: Vec<_> = self.plans.keys().copied().collect();
+        for peer in peers {
             self.plan(peer, running + REST);
         }
     }
 
-    /// Notes that a peer's last session has ended.
+    /// Schedules a check of a peer whose last session has ended, after the time in which a new one
+    /// may begin.
     pub(crate) fn lost(&mut self, peer: RelationshipId, running: Duration) {
         self.change(peer, |plan| plan.rests_until = running + REST);
         self.plan(peer, running);
     }
 
-    /// Takes a peer whose time has come. It is forgotten unless it is planned again or gets a post.
+    /// Takes a peer that is due, with the number of its posts that have failed in a row. It is
+    /// forgotten unless it is scheduled again or gets a post.
     pub(crate) fn take_due(&mut self, running: Duration) -> Option<(RelationshipId, u32)> {
-        self.next_at().filter(|at| *at <= running)?;
+        if self.next_at()? > running {
+            return None;
+        }
+
         let (_, peer) = self.queue.pop_first()?;
-        Some((peer, self.plans.remove(&peer)?.failures))
+        let plan = self.plans.remove(&peer)?;
+        Some((peer, plan.failures))
     }
 
     /// Records a post, which follows so many failed ones.
@@ -126,33 +140,33 @@ impl Keeper {
         });
     }
 
-    /// Ends a post, and plans the next look. Returns the post, and how many in a row have failed.
+    /// Ends a post, and schedules the next check. Returns the post, and how many in a row have
+    /// failed.
     pub(crate) fn ended(
         &mut self,
         outbound_id: OutboundId,
-        is_stored: bool,
+        outcome: PostOutcome,
         running: Duration,
     ) -> Option<(Flight, u32)> {
         let flight = self.flights.remove(&outbound_id)?;
-        let failures = if is_stored {
-            0
-        } else {
-            self.plans.get(&flight.peer)?.failures.saturating_add(1)
+        let failures = match outcome {
+            PostOutcome::Stored => {
+                self.shares.charge(flight.peer, flight.size_bytes, running);
+                0
+            }
+            PostOutcome::Failed => self.plans.get(&flight.peer)?.failures.saturating_add(1),
         };
-        if is_stored {
-            self.shares.charge(flight.peer, flight.size_bytes, running);
-        }
 
         self.change(flight.peer, |plan| {
-            (plan.is_in_flight, plan.failures) = (false, failures)
+            plan.is_in_flight = false;
+            plan.failures = failures;
         });
-        self.plan(
-            flight.peer,
-            running + (REST * (1 << failures.min(9)) / 2).min(RETRIED_WITHIN),
-        );
+        let backoff = (REST * (1 << failures.min(9)) / 2).min(RETRIED_WITHIN);
+        self.plan(flight.peer, running + backoff);
         Some((flight, failures))
     }
 
+    /// Changes a peer's plan, and keeps the queue in step with it.
     fn change(&mut self, peer: RelationshipId, change: impl FnOnce(&mut Plan)) {
         let plan = self.plans.entry(peer).or_default();
         if let Some(at) = plan.at {
@@ -166,16 +180,17 @@ impl Keeper {
         }
     }
 
+    /// The earliest time that the delays and the peer's share of the market allow for a post.
     fn rests_until(&self, peer: RelationshipId) -> Duration {
-        let has_share = self.shares.free_at(peer);
-        self.plans
+        let peers_delay = self
+            .plans
             .get(&peer)
-            .map_or(Duration::ZERO, |plan| plan.rests_until)
-            .max(self.started + REST)
-            .max(has_share)
+            .map_or(Duration::ZERO, |plan| plan.rests_until);
+        let start_delay = self.started + REST;
+        peers_delay.max(start_delay).max(self.shares.free_at(peer))
     }
 
-    /// Whether this peer is looked at as soon as its last post has ended.
+    /// Whether this peer is checked as soon as its last post has ended.
     pub(crate) fn is_due(&self, peer: RelationshipId, running: Duration) -> bool {
         self.plans
             .get(&peer)
@@ -183,10 +198,12 @@ impl Keeper {
             .is_some_and(|at| at <= running)
     }
 
+    /// Whether this is the id of a post in flight.
     pub(crate) fn has(&self, outbound_id: OutboundId) -> bool {
         self.flights.contains_key(&outbound_id)
     }
 
+    /// When the next peer is due. `None` while too many posts are in flight.
     pub(crate) fn next_at(&self) -> Option<Duration> {
         if self.flights.len() >= IN_FLIGHT_MAX {
             return None;
@@ -222,7 +239,7 @@ mod tests {
         while let Some(now) = keeper.next_at().filter(|at| *at < day) {
             keeper.take_due(now).unwrap();
             keeper.posting(OutboundId(1), flight, 0, now);
-            keeper.ended(OutboundId(1), true, now);
+            keeper.ended(OutboundId(1), PostOutcome::Stored, now);
             posted_bytes += size_bytes;
         }
         assert!(

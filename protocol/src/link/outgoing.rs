@@ -1,4 +1,4 @@
-//! Puts a `Sync` together from the store, for a session and for a kept message alike.
+//! Assembles a `Sync` from the store, for a session and for a kept message alike.
 
 use crate::{
     link::invariants,
@@ -31,7 +31,7 @@ pub(crate) fn entries(
             break;
         };
 
-        // A payload that may no longer leave is dropped. The entry itself is still sent.
+        // A payload that may no longer be sent is dropped. The entry itself is still sent.
         if !entry.payload.is_empty()
             && (relationship.state == PeerState::Frozen
                 || !invariants::may_leave(tx, relationship, sequence)?)
@@ -40,7 +40,8 @@ pub(crate) fn entries(
         }
 
         bytes += entry.size_bytes();
-        if bytes > budget.bytes && !(entries.is_empty() && budget.takes_one) {
+        let is_exempt = entries.is_empty() && budget.takes_one;
+        if bytes > budget.bytes && !is_exempt {
             break;
         }
         entries.push(entry);
@@ -54,9 +55,9 @@ pub(crate) fn sync(
     relationship: &Relationship,
     entries: Vec<WireEntry>,
 ) -> StoreResult<Sync> {
-    let their = log::theirs(tx, relationship)?;
-    let reliable = relationship.state == PeerState::Paired;
-    let until = if reliable {
+    let their_log = log::theirs(tx, relationship)?;
+    let is_head_reliable = relationship.state == PeerState::Paired;
+    let until = if is_head_reliable {
         tx.wall().after(LEASE_MAX)
     } else {
         tx.wall()
@@ -64,11 +65,11 @@ pub(crate) fn sync(
     Ok(Sync {
         heads: vec![log::sign_head(tx, relationship, until)?],
         have: vec![Acknowledged {
-            log: their.log,
-            sequence: their.next - 1,
-            hash: their.last,
+            log: their_log.log,
+            sequence: their_log.next - 1,
+            hash: their_log.last,
         }],
         entries,
-        proof: log::receipt::proof(tx, relationship, &their)?,
+        proof: log::receipt::proof(tx, relationship, &their_log)?,
     })
 }

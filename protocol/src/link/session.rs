@@ -12,8 +12,9 @@ use std::{collections::BTreeMap, time::Duration};
 
 use allod_crypto::{MessageKind, ReplayWindow, SessionKeys};
 
+pub use self::handshake::Hello;
 pub(crate) use self::leaving::Guest;
-use self::{handshake::Hello, leaving::Leaving};
+use self::leaving::Leaving;
 use crate::{
     link::outgoing::{self, Budget},
     model::{
@@ -49,16 +50,19 @@ const HEARD_MAX: usize = 4_096;
 /// One live session.
 #[derive(Debug)]
 pub struct Session {
+    /// The peer at its other end.
     pub relationship: RelationshipId,
     /// The generation of the keys that it was made with.
     pub generation: u32,
+    /// The link that carries it.
     pub link: Link,
     keys: SessionKeys,
+    /// The counter of our next request.
     counter: u64,
     window: ReplayWindow,
     /// The other side showed that it holds the session's keys.
     pub proved: bool,
-    /// A sync request of ours is under way.
+    /// A sync request of ours is in flight.
     pub under_way: bool,
     /// A sync request should be sent.
     pub wanted: bool,
@@ -78,7 +82,7 @@ pub struct Session {
     /// The peer lends under a lease, and its last head lay ahead of our clock. We keep asking for
     /// one that we can rely on.
     pub lacks_head: bool,
-    /// When we last signed a head here.
+    /// When we last signed a head here, on the monotonic clock.
     pub renewed: Duration,
     /// The peer's pairing is not confirmed yet.
     is_pending: bool,
@@ -113,12 +117,13 @@ pub struct Session {
 #[derive(Debug, Default)]
 pub struct Sessions {
     live: BTreeMap<SessionRef, Session>,
+    /// The session that we use with each connected peer.
     newest: BTreeMap<RelationshipId, SessionRef>,
     hellos: BTreeMap<OutboundId, Hello>,
+    /// The session and the counter of each request in flight.
     requests: BTreeMap<OutboundId, (SessionRef, u64)>,
-    /// The newest signed time of each peer that was heard in this run, and when it came. It
-    /// outlives sessions, so that a clock that is turned back lengthens no lease by dropping a
-    /// connection.
+    /// The newest signed time of each peer in this run, and when it arrived. It outlives sessions,
+    /// so that a clock that is turned back lengthens no lease by dropping a connection.
     heard: BTreeMap<RelationshipId, (Timestamp, Duration)>,
     /// The sessions that changed since the last [`Self::take_wanted`], which looks only at these.
     stirred: Vec<SessionRef>,
@@ -131,17 +136,17 @@ pub struct Sessions {
 }
 
 impl Sessions {
-    /// Marks a session whose other side has proved its keys as the one to use. Returns whether this
-    /// was the first proof.
+    /// Marks a session whose other side has proved its keys as the one to use. `have` is how far
+    /// the peer has acknowledged our log. Returns whether this was the first proof.
     pub fn prove(&mut self, id: SessionRef, have: u64) -> bool {
         let Some(session) = self.live.get_mut(&id) else {
             return false;
         };
 
         self.stirred.push(id);
-        let first = !session.proved;
+        let is_first_proof = !session.proved;
         session.proved = true;
-        if first {
+        if is_first_proof {
             session.have = have;
             session.sent = have;
             if session.resuming {
@@ -151,7 +156,7 @@ impl Sessions {
                 self.newest.insert(session.relationship, id);
             }
         }
-        first
+        is_first_proof
     }
 
     /// Returns a session, and marks it as changed.
@@ -161,6 +166,11 @@ impl Sessions {
         Some(session)
     }
 
+    /// Returns the session that we use with a peer, and marks it as changed.
+    pub(crate) fn newest_mut(&mut self, peer: RelationshipId) -> Option<&mut Session> {
+        self.get_mut(self.of(peer)?)
+    }
+
     /// Whose session this is.
     pub(crate) fn peer_of(&self, id: SessionRef) -> Option<RelationshipId> {
         self.live.get(&id).map(|session| session.relationship)
@@ -168,11 +178,11 @@ impl Sessions {
 
     /// Notes that both sides have confirmed a pairing.
     pub(crate) fn paired(&mut self, peer: RelationshipId) {
-        let its = self
-            .live
-            .values_mut()
-            .filter(|session| session.relationship == peer);
-        its.for_each(|session| session.is_pending = false);
+        for session in self.live.values_mut() {
+            if session.relationship == peer {
+                session.is_pending = false;
+            }
+        }
     }
 
     /// Asks for a sync request in this session.
@@ -236,10 +246,10 @@ impl Sessions {
 
     /// Asks for a request in each established session of a peer that a filter picks. Two of them
     /// may lead to two copies of its home.
-    fn ask(&mut self, peer: RelationshipId, picks: impl Fn(SessionRef, &mut Session) -> bool) {
+    fn ask(&mut self, peer: RelationshipId, filter: impl Fn(SessionRef, &mut Session) -> bool) {
         let mut asked = Vec::new();
         for (id, session) in self.established(peer) {
-            if picks(*id, session) {
+            if filter(*id, session) {
                 session.is_asked = true;
                 asked.push(*id);
             }
@@ -254,28 +264,30 @@ impl Sessions {
 
     /// Asks for a request in the other sessions of this one's peer.
     pub(crate) fn ask_others(&mut self, id: SessionRef) {
-        if let Some(peer) = self.live.get(&id).map(|session| session.relationship) {
+        if let Some(peer) = self.peer_of(id) {
             self.ask(peer, |other, _| other != id);
         }
     }
 
     /// Like [`Self::ask_others`], but at most once for each session.
     pub(crate) fn probe_others(&mut self, id: SessionRef) {
-        if let Some(peer) = self.live.get(&id).map(|session| session.relationship) {
+        if let Some(peer) = self.peer_of(id) {
             self.ask(peer, |other, session| {
                 other != id && !std::mem::replace(&mut session.is_probed, true)
             });
         }
     }
 
-    /// Whether the answer to this request meets a pending [`Self::challenge`].
+    /// Ends a pending [`Self::challenge`] if the answer to this request meets it. Returns whether
+    /// it did.
     pub(crate) fn meets_challenge(&mut self, id: SessionRef, counter: u64) -> bool {
-        self.live.get_mut(&id).is_some_and(|session| {
-            session
-                .challenged
-                .take_if(|from| *from <= counter)
-                .is_some()
-        })
+        let Some(session) = self.live.get_mut(&id) else {
+            return false;
+        };
+        session
+            .challenged
+            .take_if(|first_counter| *first_counter <= counter)
+            .is_some()
     }
 
     /// Sets a session aside: from here on it carries only this objection.
@@ -289,12 +301,14 @@ impl Sessions {
         let peer = session.relationship;
         if self.of(peer) == Some(id) {
             let other = self.established(peer).next().map(|(other, _)| *other);
-            self.newest.remove(&peer);
-            self.newest.extend(other.map(|other| (peer, other)));
+            match other {
+                Some(other) => self.newest.insert(peer, other),
+                None => self.newest.remove(&peer),
+            };
         }
     }
 
-    /// The proved session of a peer.
+    /// The authenticated session that we use with a peer, if it is connected.
     #[must_use]
     pub fn of(&self, relationship: RelationshipId) -> Option<SessionRef> {
         self.newest.get(&relationship).copied()
@@ -328,7 +342,8 @@ impl Sessions {
         self.newest.keys().copied().collect()
     }
 
-    /// Whether a use report may go to a peer now: it is connected, and has had few lately.
+    /// Counts a use report, and returns whether it may go to the peer now: the peer is connected,
+    /// and has had few lately.
     pub fn takes_report(&mut self, relationship: RelationshipId) -> bool {
         let session = self.of(relationship).and_then(|id| self.live.get_mut(&id));
         session.is_some_and(|session| {
@@ -372,6 +387,7 @@ impl Sessions {
         };
 
         self.requests.retain(|_, (request, _)| *request != id);
+
         let was_newest = self.newest.get(&relationship) == Some(&id);
         if was_newest {
             self.newest.remove(&relationship);
@@ -398,14 +414,16 @@ impl Sessions {
     }
 
     /// Drops the sessions that a filter picks. Returns whether there were any.
-    fn remove_all(&mut self, picks: impl Fn(SessionRef, &Session) -> bool) -> bool {
+    fn remove_all(&mut self, filter: impl Fn(SessionRef, &Session) -> bool) -> bool {
         let ids: Vec<_> = self
             .live
             .iter()
-            .filter(|(id, session)| picks(**id, session))
+            .filter(|(id, session)| filter(**id, session))
             .map(|(id, _)| *id)
             .collect();
-        ids.iter().for_each(|id| self.remove(*id));
+        for id in &ids {
+            self.remove(*id);
+        }
         !ids.is_empty()
     }
 
@@ -429,24 +447,20 @@ impl Sessions {
         unreached
     }
 
-    /// Whether a link carries a session or a hello of any relationship except `but`. If `but` is
-    /// given, unproved sessions do not count. Otherwise a replayed hello would keep the link open,
-    /// and the peer would never learn that its session is gone.
+    /// Whether a link carries a session or a hello of any relationship other than `except`. If
+    /// `except` is given, unauthenticated sessions do not count. Otherwise a replayed hello would
+    /// keep the link open, and the peer would never learn that its session is gone.
     #[must_use]
-    pub(crate) fn is_used(&self, link: Link, but: Option<RelationshipId>) -> bool {
-        let counts =
-            |session: &&Session| but.is_none() || session.proved || session.objection.is_some();
-        let sessions = self
-            .live
+    pub(crate) fn is_used(&self, link: Link, except: Option<RelationshipId>) -> bool {
+        let has_session = self.live.values().any(|session| {
+            let counts = except.is_none() || session.proved || session.objection.is_some();
+            counts && session.link == link && Some(session.relationship) != except
+        });
+        let has_hello = self
+            .hellos
             .values()
-            .filter(counts)
-            .map(|session| (session.link, session.relationship));
-        let mut all = sessions.chain(
-            self.hellos
-                .values()
-                .map(|hello| (hello.link, hello.relationship)),
-        );
-        all.any(|(its, relationship)| its == link && Some(relationship) != but)
+            .any(|hello| hello.link == link && Some(hello.relationship) != except);
+        has_session || has_hello
     }
 
     /// Whether a peer is connected, or our hello to it is pending. Its own hello does not count
@@ -466,23 +480,26 @@ impl Sessions {
     /// The sessions that should send a sync request now, with peer and link. Each has at most one
     /// in flight.
     pub(crate) fn take_wanted(&mut self) -> Vec<(SessionRef, RelationshipId, Link)> {
-        let mut stirred = std::mem::take(&mut self.stirred);
-        stirred.sort_unstable();
-        stirred.dedup();
-        let mut wanted = Vec::new();
-        for id in stirred {
-            if let Some(session) = self.live.get_mut(&id)
-                && (session.is_asked
-                    || session.wanted && self.newest.get(&session.relationship) == Some(&id))
-                && !session.under_way
-            {
+        let mut changed = std::mem::take(&mut self.stirred);
+        changed.sort_unstable();
+        changed.dedup();
+
+        let mut due = Vec::new();
+        for id in changed {
+            let Some(session) = self.live.get_mut(&id) else {
+                continue;
+            };
+
+            let is_newest = self.newest.get(&session.relationship) == Some(&id);
+            let needs_request = session.is_asked || (session.wanted && is_newest);
+            if needs_request && !session.under_way {
                 session.wanted = false;
                 session.is_asked = false;
                 session.under_way = true;
-                wanted.push((id, session.relationship, session.link));
+                due.push((id, session.relationship, session.link));
             }
         }
-        wanted
+        due
     }
 
     /// Removes a pending sync request, and returns its session and counter.
@@ -552,14 +569,14 @@ impl Sessions {
     }
 
     /// Makes a restore session an ordinary one after the peer's offer, and drops the peer's other
-    /// sessions.
-    pub fn resumed(&mut self, id: SessionRef, own_began: bool) {
+    /// sessions. `own_log_began` says that our log is new too, so the peer has none of it.
+    pub fn resumed(&mut self, id: SessionRef, own_log_began: bool) {
         let Some(session) = self.live.get_mut(&id) else {
             return;
         };
 
         session.resuming = false;
-        if own_began {
+        if own_log_began {
             session.have = 0;
             session.sent = 0;
             session.has_peer_position = false;
@@ -570,14 +587,20 @@ impl Sessions {
             .retain(|_, hello| hello.relationship != relationship);
         let had_others =
             self.remove_all(|other, session| other != id && session.relationship == relationship);
-        self.live
-            .entry(id)
-            .and_modify(|session| session.is_doubtful = had_others);
+        if let Some(session) = self.live.get_mut(&id) {
+            session.is_doubtful = had_others;
+        }
         self.newest.insert(relationship, id);
     }
 
-    /// Builds a message from committed state: our head, how far we have the peer's log, and the
-    /// entries that it lacks.
+    /// Builds and seals a message from committed state: our head, how far we have the peer's log,
+    /// and the entries that it lacks. `None` if the session or its relationship is gone.
+    ///
+    /// With `answers`, it is the answer to the peer's request with that counter. Otherwise it is a
+    /// request, whose answer is expected under `outbound_id`.
+    ///
+    /// # Errors
+    /// `StoreFault` if the store fails or is damaged.
     pub fn message(
         &mut self,
         tx: &mut Tx<'_>,
@@ -592,58 +615,8 @@ impl Sessions {
             return Ok(None);
         };
 
-        let own = log::own(tx, &relationship)?;
-        let their = log::theirs(tx, &relationship)?;
-        let restore = session.generation == RESTORE_GENERATION;
-        let incarnation = if restore {
-            Incarnation::of(tx, &relationship)?
-        } else {
-            None
-        };
-        let waits = incarnation.as_ref().is_some_and(Incarnation::waits);
-        let first = session.have.max(session.sent) + 1;
-        let silent = session.resuming && !waits || session.objection.is_some();
-        let is_first_word = answers.is_none() && !session.has_peer_position;
-
-        // One entry may exceed the budget. In the first request, only a log's first entry may.
-        let bytes = if is_first_word {
-            FIRST_BUDGET_BYTES
-        } else {
-            SYNC_BUDGET_BYTES
-        };
-        let budget = Budget {
-            bytes,
-            takes_one: !is_first_word || first == 1,
-        };
-        let entries = if silent {
-            Vec::new()
-        } else {
-            outgoing::entries(tx, &relationship, first, budget)?
-        };
-        session.sent = first - 1 + entries.len() as u64;
-        let mut sync = outgoing::sync(tx, &relationship, entries)?;
-        session.renewed = tx.now.running;
-
-        let plain = if let Some(objection) = session.objection {
-            objection.to_bytes()
-        } else if restore {
-            if waits {
-                // An acknowledgement of an ended log would mean nothing.
-                sync.have.clear();
-                sync.proof.clear();
-            } else if session.resuming {
-                sync = Sync::nothing();
-            }
-
-            let offer = match incarnation {
-                Some(incarnation) if waits || !session.resuming => incarnation.offer(own.log),
-                _ => None,
-            };
-            Resumption::of(offer, sync).encode()
-        } else {
-            sync.encode()
-        };
-        let plain = allod_crypto::Zeroizing::new(plain);
+        let plain =
+            allod_crypto::Zeroizing::new(session.next_plaintext(tx, &relationship, answers)?);
         #[cfg(test)]
         assert!(
             plain.len() <= crate::model::limits::MESSAGE_MAX_BYTES,
@@ -651,40 +624,33 @@ impl Sessions {
             plain.len()
         );
 
-        let message = match answers {
-            Some(counter) => {
-                let sealed =
-                    session
-                        .keys
-                        .seal_message(counter, MessageKind::Answer, &plain, tx.rng);
-                SessionAnswer::Sealed { sealed }.encode()
-            }
-            None => {
-                let counter = session.counter;
-                session.counter += 1;
-                session.had = session.have;
-                session.floor = if restore { 0 } else { their.next - 1 };
-                if let Some(outbound_id) = outbound_id {
-                    self.requests.insert(outbound_id, (id, counter));
-                }
+        if let Some(counter) = answers {
+            let sealed = session
+                .keys
+                .seal_message(counter, MessageKind::Answer, &plain, tx.rng);
+            return Ok(Some(SessionAnswer::Sealed { sealed }.encode()));
+        }
 
-                let sealed =
-                    session
-                        .keys
-                        .seal_message(counter, MessageKind::Request, &plain, tx.rng);
-                SessionRequest::Sealed {
-                    session: id.id,
-                    counter,
-                    sealed,
-                }
-                .encode()
-            }
+        let counter = session.counter;
+        session.counter += 1;
+        if let Some(outbound_id) = outbound_id {
+            self.requests.insert(outbound_id, (id, counter));
+        }
+
+        let sealed = session
+            .keys
+            .seal_message(counter, MessageKind::Request, &plain, tx.rng);
+        let request = SessionRequest::Sealed {
+            session: id.id,
+            counter,
+            sealed,
         };
-        Ok(Some(message))
+        Ok(Some(request.encode()))
     }
 
-    /// Records how far the peer has our log. Returns whether to send more. Entries that it received
-    /// but did not accept are resent only after it has made progress.
+    /// Records how far the peer has our log, whose next entry will have the sequence `next`.
+    /// Returns whether to send more. Entries that it received but did not accept are resent only
+    /// after it has made progress.
     pub fn acknowledged(&mut self, id: SessionRef, have: u64, next: u64) -> bool {
         let Some(session) = self.live.get_mut(&id) else {
             return false;
@@ -692,7 +658,7 @@ impl Sessions {
 
         // The peer may name any number, if it lies or our home is an older copy.
         let have = have.min(next.saturating_sub(1));
-        let progress = have > session.have || !session.has_peer_position;
+        let has_progressed = have > session.have || !session.has_peer_position;
         if !session.has_peer_position {
             // The first `have` is authoritative: a restored peer has less than it acknowledged
             // earlier.
@@ -701,21 +667,21 @@ impl Sessions {
             session.sent = have;
         }
 
-        let mut more = session.sent + 1 < next;
+        let mut has_more = session.sent + 1 < next;
         session.have = session.have.max(have);
-        more |= progress && session.have + 1 < next;
+        has_more |= has_progressed && session.have + 1 < next;
         if !session.under_way && session.sent > session.have {
             // The peer did not accept what we sent. If it advanced meanwhile, the entries arrived
-            // out of order. If not, it takes none for now, and sending more would never end.
-            more = progress
+            // out of order. If not, it accepts none for now, and sending more would never end.
+            has_more = has_progressed
                 || session.have > session.had
                 || std::mem::take(&mut session.is_pause_over);
             session.sent = session.have;
         }
-        more
+        has_more
     }
 
-    /// Sends what a peer did not take while it had paused us.
+    /// Resends the entries that a peer did not accept while it had paused us.
     pub fn pause_ended(&mut self, relationship: RelationshipId) {
         if let Some(session) = self.of(relationship).and_then(|id| self.live.get_mut(&id)) {
             session.is_pause_over = true;
@@ -726,22 +692,18 @@ impl Sessions {
     /// Records the time of the head that we rely on. It goes back when a longer log comes from a
     /// corrected clock.
     pub fn heard(&mut self, relationship: RelationshipId, at: Timestamp, running: Duration) {
-        if self
+        let recorded = self
             .heard
             .get(&relationship)
-            .is_some_and(|(known, _)| at == *known)
-        {
+            .map(|(signed_at, _)| *signed_at);
+        if recorded == Some(at) {
             return;
         }
 
-        if self.heard.len() >= HEARD_MAX && !self.heard.contains_key(&relationship) {
-            // The least recently heard peer is evicted. Its stored head still applies.
-            if let Some(oldest) = self
-                .heard
-                .iter()
-                .min_by_key(|(_, (_, came))| *came)
-                .map(|(id, _)| *id)
-            {
+        if recorded.is_none() && self.heard.len() >= HEARD_MAX {
+            // The peer whose time is the oldest is evicted. Its stored head still applies.
+            let oldest = self.heard.iter().min_by_key(|(_, (_, received))| *received);
+            if let Some((&oldest, _)) = oldest {
                 self.heard.remove(&oldest);
             }
         }
@@ -755,9 +717,8 @@ impl Sessions {
         relationship: RelationshipId,
         running: Duration,
     ) -> Option<Timestamp> {
-        self.heard
-            .get(&relationship)
-            .map(|(at, came)| at.after(running.saturating_sub(*came)))
+        let (signed_at, received) = self.heard.get(&relationship)?;
+        Some(signed_at.after(running.saturating_sub(*received)))
     }
 
     /// Requests a sync in each session whose head is due for renewal. Returns when the next is due.
@@ -768,18 +729,21 @@ impl Sessions {
                 continue;
             };
 
-            let asks_every = session.lacks_head.then_some(HEAD_ASKED_EVERY);
-            let Some(every) = session.renew_every.into_iter().chain(asks_every).min() else {
+            let ask_interval = session.lacks_head.then_some(HEAD_ASKED_EVERY);
+            let Some(interval) = [session.renew_every, ask_interval]
+                .into_iter()
+                .flatten()
+                .min()
+            else {
                 continue;
             };
 
-            let due = session.renewed + every;
+            let mut due = session.renewed + interval;
             if due <= running {
                 session.wanted = true;
                 self.stirred.push(*id);
+                due = running + interval;
             }
-
-            let due = if due <= running { running + every } else { due };
             next = Some(next.map_or(due, |next| next.min(due)));
         }
         next
@@ -796,6 +760,85 @@ pub struct EndedSession {
 }
 
 impl Session {
+    /// Encodes the next message, which is a request unless it `answers` one, and records what it
+    /// carries as sent.
+    fn next_plaintext(
+        &mut self,
+        tx: &Tx<'_>,
+        relationship: &Relationship,
+        answers: Option<u64>,
+    ) -> StoreResult<Vec<u8>> {
+        let own_log = log::own(tx, relationship)?;
+        let their_log = log::theirs(tx, relationship)?;
+        let uses_restore_keys = self.generation == RESTORE_GENERATION;
+        let incarnation = if uses_restore_keys {
+            Incarnation::of(tx, relationship)?
+        } else {
+            None
+        };
+        let are_we_restored = incarnation.as_ref().is_some_and(Incarnation::waits);
+
+        let first = self.have.max(self.sent) + 1;
+        let is_silent = (self.resuming && !are_we_restored) || self.objection.is_some();
+        let entries = if is_silent {
+            Vec::new()
+        } else {
+            outgoing::entries(tx, relationship, first, self.entry_budget(first, answers))?
+        };
+
+        self.sent = first - 1 + entries.len() as u64;
+        let mut sync = outgoing::sync(tx, relationship, entries)?;
+        self.renewed = tx.now.running;
+        if answers.is_none() {
+            self.had = self.have;
+            self.floor = if uses_restore_keys {
+                0
+            } else {
+                their_log.next - 1
+            };
+        }
+
+        if let Some(objection) = self.objection {
+            return Ok(objection.to_bytes());
+        }
+        if !uses_restore_keys {
+            return Ok(sync.encode());
+        }
+
+        if are_we_restored {
+            // An acknowledgement of an ended log would mean nothing.
+            sync.have.clear();
+            sync.proof.clear();
+        } else if self.resuming {
+            sync = Sync::nothing();
+        }
+        let offer = match incarnation {
+            Some(incarnation) if are_we_restored || !self.resuming => {
+                incarnation.offer(own_log.log)
+            }
+            _ => None,
+        };
+        Ok(Resumption::of(offer, sync).encode())
+    }
+
+    /// The budget of a message whose entries start at the sequence `first`. One entry may exceed
+    /// it, but in the session's first request only a log's first entry may.
+    fn entry_budget(&self, first: u64, answers: Option<u64>) -> Budget {
+        let is_first_request = answers.is_none() && !self.has_peer_position;
+        if is_first_request {
+            Budget {
+                bytes: FIRST_BUDGET_BYTES,
+                takes_one: first == 1,
+            }
+        } else {
+            Budget {
+                bytes: SYNC_BUDGET_BYTES,
+                takes_one: true,
+            }
+        }
+    }
+
+    /// Decodes an opened message: an objection, a dismissal, or a sync within the limits.
     fn decode(&self, plain: &[u8]) -> Result<Resumption, Misbehaviour> {
         let objection = Objection::from_bytes(plain);
         let dismissal = Dismissal::from_bytes(plain);
@@ -808,14 +851,14 @@ impl Session {
             });
         }
 
-        let said = if self.generation == RESTORE_GENERATION {
+        let message = if self.generation == RESTORE_GENERATION {
             Resumption::decode(plain)
         } else {
             Sync::decode(plain).map(|sync| Resumption::of(None, sync))
         };
-        let said = said.map_err(|_| Misbehaviour::Malformed)?;
-        if said.sync.is_within_limits() {
-            Ok(said)
+        let message = message.map_err(|_| Misbehaviour::Malformed)?;
+        if message.sync.is_within_limits() {
+            Ok(message)
         } else {
             Err(Misbehaviour::Malformed)
         }

@@ -77,28 +77,30 @@ impl Shares {
 
     /// Counts what was sent to a peer.
     pub(crate) fn charge(&mut self, peer: RelationshipId, bytes: usize, running: Duration) {
-        let Rates { each, all } = self.rates;
+        let Rates {
+            each: per_peer,
+            all: total,
+        } = self.rates;
         let bytes = u32::try_from(bytes).expect("a message has a megabyte or two");
-        let price = if self.all > running + all.cost(all.at_once) {
-            SCARCE
-        } else {
-            1
-        };
-        self.all = self.all.max(running) + all.cost(bytes);
+        let is_total_spent = self.all > running + total.cost(total.at_once);
+        let price = if is_total_spent { SCARCE } else { 1 };
+        self.all = self.all.max(running) + total.cost(bytes);
+
+        // Shares that have refilled are dropped each time that the map doubles.
         if self.each.len().is_power_of_two() && !self.each.contains_key(&peer) {
-            self.each.retain(|_, spent| *spent > running);
+            self.each.retain(|_, spent_until| *spent_until > running);
         }
 
-        let spent = self.each.entry(peer).or_default();
-        *spent = running.max(*spent) + each.cost(bytes) * price;
+        let spent_until = self.each.entry(peer).or_default();
+        *spent_until = running.max(*spent_until) + per_peer.cost(bytes) * price;
     }
 
-    /// From when more may be sent to this peer.
+    /// From when more may be sent to this peer, on the monotonic clock.
     pub(crate) fn free_at(&self, peer: RelationshipId) -> Duration {
-        let ahead = self.rates.each.cost(self.rates.each.at_once);
-        self.each
-            .get(&peer)
-            .map_or(Duration::ZERO, |spent| spent.saturating_sub(ahead))
+        let burst = self.rates.each.cost(self.rates.each.at_once);
+        self.each.get(&peer).map_or(Duration::ZERO, |spent_until| {
+            spent_until.saturating_sub(burst)
+        })
     }
 }
 

@@ -11,10 +11,10 @@ use crate::model::limits::{ADDRESSES_MAX, DOMAIN_MAX_BYTES};
 pub fn dial_address(multiaddr: &str) -> Option<DialAddress> {
     let parts: Vec<&str> = multiaddr.split('/').collect();
     let (host, rest) = match parts[..] {
-        ["", "ip4", ip, ref rest @ ..] => (Host::Ip4(ip.parse().ok()?), rest.to_vec()),
-        ["", "ip6", ip, ref rest @ ..] => (Host::Ip6(ip.parse().ok()?), rest.to_vec()),
+        ["", "ip4", ip, ref rest @ ..] => (Host::Ip4(ip.parse().ok()?), rest),
+        ["", "ip6", ip, ref rest @ ..] => (Host::Ip6(ip.parse().ok()?), rest),
         ["", "dns4" | "dns6" | "dns", name, ref rest @ ..] => {
-            (Host::Dns(name.to_ascii_lowercase()), rest.to_vec())
+            (Host::Dns(name.to_ascii_lowercase()), rest)
         }
         _ => return None,
     };
@@ -29,7 +29,8 @@ pub fn dial_address(multiaddr: &str) -> Option<DialAddress> {
         transport,
         port: port.parse().ok()?,
     };
-    address.check().ok().map(|()| address)
+    address.check().ok()?;
+    Some(address)
 }
 
 /// The multiaddr of an invitation's address.
@@ -58,19 +59,22 @@ pub fn is_loopback(address: &str) -> bool {
 pub fn reachable(own: &[String]) -> Vec<String> {
     // Link-local IPv6 addresses are useless without an interface name, and some contain the MAC
     // address.
-    let nobodys = ["/ip4/0.0.0.0/", "/ip6/::/", "/ip6/fe80:"];
-    let is_nobodys = |address: &&String| {
-        nobodys
+    const UNDIALABLE_PREFIXES: [&str; 3] = ["/ip4/0.0.0.0/", "/ip6/::/", "/ip6/fe80:"];
+    let is_dialable = |address: &&String| {
+        !UNDIALABLE_PREFIXES
             .iter()
-            .any(|beginning| address.starts_with(*beginning))
+            .any(|prefix| address.starts_with(prefix))
     };
-    let all: Vec<&String> = own.iter().filter(|address| !is_nobodys(address)).collect();
-    let outside: Vec<&String> = all
+    let (loopback, external): (Vec<&String>, Vec<&String>) = own
         .iter()
-        .copied()
-        .filter(|address| !is_loopback(address))
-        .collect();
-    let chosen = if outside.is_empty() { all } else { outside };
+        .filter(is_dialable)
+        .partition(|address| is_loopback(address));
+
+    let chosen = if external.is_empty() {
+        loopback
+    } else {
+        external
+    };
     chosen.into_iter().take(ADDRESSES_MAX).cloned().collect()
 }
 
@@ -78,36 +82,37 @@ pub fn reachable(own: &[String]) -> Vec<String> {
 /// one node, unless a name or a load balancer stands for several.
 #[must_use]
 pub fn by_place(multiaddrs: &[String]) -> Vec<Vec<String>> {
-    let mut places: Vec<(_, Vec<String>)> = Vec::new();
+    let mut groups: Vec<(_, Vec<String>)> = Vec::new();
     for text in multiaddrs {
-        let place = dial_address(text).map(|address| (address.host, address.port));
-        match places.iter_mut().find(|(known, _)| *known == place) {
+        let endpoint = dial_address(text).map(|address| (address.host, address.port));
+        match groups.iter_mut().find(|(known, _)| *known == endpoint) {
             Some((_, addresses)) => addresses.push(text.clone()),
-            None => places.push((place, vec![text.clone()])),
+            None => groups.push((endpoint, vec![text.clone()])),
         }
     }
-    places.into_iter().map(|(_, addresses)| addresses).collect()
+    groups.into_iter().map(|(_, addresses)| addresses).collect()
 }
 
 /// Whether an address is outside this machine and all private networks.
 #[must_use]
 pub fn is_public(address: IpAddr) -> bool {
     match address.to_canonical() {
-        IpAddr::V4(four) => {
+        IpAddr::V4(v4) => {
             let is_special = matches!(
-                four.octets(),
+                v4.octets(),
                 [0 | 127 | 224..=255, ..]
                     | [100, 64..=127, ..]
                     | [192, 0, 0, _]
                     | [198, 18 | 19, ..]
             );
-            !(is_special || four.is_private() || four.is_link_local())
+            !(is_special || v4.is_private() || v4.is_link_local())
         }
-        IpAddr::V6(six) => match six.octets() {
+        IpAddr::V6(v6) => match v6.octets() {
             // NAT64 and 6to4 carry an IPv4 address.
             [0, 0x64, 0xff, 0x9b, 0, 0, .., a, b, c, d] | [0x20, 0x02, a, b, c, d, ..] => {
                 is_public([a, b, c, d].into())
             }
+            // Global unicast addresses are in 2000::/3.
             [first, ..] => first & 0xe0 == 0x20,
         },
     }

@@ -17,6 +17,7 @@ pub const SOURCE_COMPUTED: &str = "computed";
 /// A calendar month in the person's time zone, which the engine does not know.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Month {
+    /// The year of the Gregorian calendar.
     pub year: i16,
     /// From 1 to 12.
     pub month: i8,
@@ -27,7 +28,9 @@ pub struct Month {
 /// Answers as they were computed for one month.
 #[derive(Clone, Debug)]
 pub struct MonthlyAnswers {
+    /// The month for which the values hold.
     pub month: Month,
+    /// Each answer with its value.
     pub values: Vec<(ComputedAnswer, Scalar)>,
 }
 
@@ -44,10 +47,10 @@ impl ComputedAnswer {
     /// The answer at this path.
     #[must_use]
     pub fn at(path: &FieldPath) -> Option<Self> {
-        path.record
-            .kind
-            .is_computed()
-            .then(|| Self::parse(&path.text()))?
+        if !path.record.kind.is_computed() {
+            return None;
+        }
+        Self::parse(&path.text())
     }
 
     /// The answer that a selector names, or `None` if it selects ordinary fields.
@@ -55,8 +58,11 @@ impl ComputedAnswer {
     /// # Errors
     /// The selector is of the kind `answer`, and has a `*` or an unknown name.
     pub fn named_by(selector: &Selector) -> Result<Option<Self>, Refusal> {
+        if !selector.kind().is_computed() {
+            return Ok(None);
+        }
+
         match selector {
-            _ if !selector.kind().is_computed() => Ok(None),
             Selector::Column { .. } => Err(Refusal::AnswersByName {}),
             Selector::Field(path) => Self::at(path)
                 .map(Some)
@@ -78,7 +84,7 @@ impl ComputedAnswer {
         Selector::Field(self.path())
     }
 
-    /// Whether it needs a yes of its own, and never stands in a wish.
+    /// Whether it is sensitive, so that it needs separate consent and is never part of a wish.
     #[must_use]
     pub const fn is_delicate(self) -> bool {
         matches!(self, Self::IncomeMonthly)

@@ -1,4 +1,4 @@
-//! Who acts for a company, and the lines that say what they did with a customer's data.
+//! The types of a company's audit log: who acted, and what they did with a customer's data.
 
 use serde::{Deserialize, Serialize};
 use strum::{EnumString, IntoStaticStr};
@@ -22,7 +22,9 @@ pub enum ActorKind {
     /// By the control socket or the page on the node's own computer, which have no logins.
     #[default]
     Computer,
+    /// By an employee's login.
     Login,
+    /// By an API key, through the gateway.
     Key,
 }
 
@@ -34,7 +36,7 @@ impl ActorKind {
     }
 }
 
-/// What was done.
+/// The kind of action that an audit line records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumString, IntoStaticStr)]
 #[strum(serialize_all = "snake_case")]
 pub enum Deed {
@@ -42,12 +44,13 @@ pub enum Deed {
     Opened,
     /// Lent values or the customer's messages were read, or a use of values was reported.
     Read,
+    /// Lent values were downloaded to a file.
     Downloaded,
     /// A rights request was answered, or a system gave its part of the answer.
     Answered,
     /// An export or a backup was made. It concerns no single customer.
     Exported,
-    /// Lent values were handed to a recipient that their loan names.
+    /// Lent values were passed to a recipient that their grant names.
     Passed,
     /// A message was sent to the customer.
     Wrote,
@@ -77,8 +80,8 @@ pub enum Deed {
 }
 
 impl Deed {
-    /// Whether it is noted only of employees, and once an hour. An open screen refreshes by itself,
-    /// so counting these would say nothing.
+    /// Whether it only means that a screen was shown. That is recorded only for employees, and once
+    /// an hour, since an open screen refreshes by itself.
     #[must_use]
     pub(crate) fn is_of_a_screen(self) -> bool {
         matches!(self, Self::Opened | Self::Viewed)
@@ -94,8 +97,11 @@ impl Deed {
 /// Who gives a command. The default is the node's own computer.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Actor {
+    /// How the actor reached the node.
     pub kind: ActorKind,
+    /// The id of the login or API key. It is all zeros for the node's own computer.
     pub id: [u8; 16],
+    /// The name of the login or API key.
     pub name: String,
     /// The name of the operation that a login has called, such as `mute_peer`.
     #[serde(skip)]
@@ -130,12 +136,17 @@ impl Actor {
     }
 }
 
-/// Deeds of one sort, by one actor and about one customer. It holds no value.
+/// One line of the audit log: actions of one kind, by one actor and about one customer. It holds no
+/// field's value.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Line {
+    /// What was done.
     pub deed: Deed,
+    /// When it was first done.
     pub from: Timestamp,
+    /// When it was last done.
     pub to: Timestamp,
+    /// How often it was done.
     pub count: u64,
     /// It is absent if none was named, or if the line stands for several.
     pub purpose: Option<Purpose>,
@@ -147,20 +158,22 @@ pub struct Line {
 /// A line as it is listed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LineView {
-    /// Its place in an order that all shards share, with the newest first.
+    /// Its position in an order that all shards share, with the newest first.
     pub cursor: String,
+    /// Who acted.
     pub actor: Actor,
     /// The customer's id and name.
     pub customer: Option<(RelationshipId, String)>,
+    /// What they did.
     pub line: Line,
 }
 
-/// What one step has for the audit.
+/// The changes to the audit log that one step has collected.
 #[derive(Debug, Default)]
 pub(crate) struct Noted {
     /// It is set only while a company's node runs a command.
     pub actor: Option<Actor>,
     pub lines: Vec<(RelationshipId, Line)>,
-    /// The customers whose earlier lines are to go.
+    /// The customers whose earlier lines are to be erased.
     pub erased: Vec<RelationshipId>,
 }

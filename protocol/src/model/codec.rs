@@ -85,9 +85,9 @@ pub trait Coded: Serialize + DeserializeOwned {
             return Err(DecodeError::Malformed);
         }
 
-        let (value, read): (Self, usize) =
+        let (value, consumed): (Self, usize) =
             bincode::serde::decode_from_slice(body, CONFIG).map_err(|_| DecodeError::Malformed)?;
-        if read != body.len() || !is_encoding_of(&value, body) {
+        if consumed != body.len() || !is_encoding_of(&value, body) {
             return Err(DecodeError::Malformed);
         }
         Ok(value)
@@ -97,7 +97,7 @@ pub trait Coded: Serialize + DeserializeOwned {
 /// Reads one canonical value without a version from the front of `bytes`, and leaves the rest
 /// there.
 pub(crate) fn take<T: Serialize + DeserializeOwned>(bytes: &mut &[u8]) -> Result<T, DecodeError> {
-    let (value, read) =
+    let (value, consumed) =
         bincode::serde::decode_from_slice(bytes, CONFIG).map_err(|error| match error {
             // serde reports an unknown variant only through this text. The vectors of unreadable
             // bodies test that.
@@ -109,9 +109,10 @@ pub(crate) fn take<T: Serialize + DeserializeOwned>(bytes: &mut &[u8]) -> Result
             }
             _ => DecodeError::Malformed,
         })?;
-    let (own, rest) = bytes.split_at(read);
+
+    let (encoding, rest) = bytes.split_at(consumed);
     *bytes = rest;
-    if is_encoding_of(&value, own) {
+    if is_encoding_of(&value, encoding) {
         Ok(value)
     } else {
         Err(DecodeError::Malformed)
@@ -120,16 +121,16 @@ pub(crate) fn take<T: Serialize + DeserializeOwned>(bytes: &mut &[u8]) -> Result
 
 /// Like [`take`], for what we encoded and sealed ourselves, which need not be compared.
 pub(crate) fn take_stored<T: DeserializeOwned>(bytes: &mut &[u8]) -> Option<T> {
-    let (value, read) = bincode::serde::decode_from_slice(bytes, CONFIG).ok()?;
-    *bytes = &bytes[read..];
+    let (value, consumed) = bincode::serde::decode_from_slice(bytes, CONFIG).ok()?;
+    *bytes = &bytes[consumed..];
     Some(value)
 }
 
 /// How many bytes [`append`] writes.
 pub(crate) fn length_of<T: Serialize>(value: &T) -> usize {
-    let mut counted = SizeWriter::default();
-    write(value, &mut counted);
-    counted.bytes_written
+    let mut counter = SizeWriter::default();
+    write(value, &mut counter);
+    counter.bytes_written
 }
 
 /// Writes a value without a version at the end of `bytes`.
@@ -147,16 +148,13 @@ pub(crate) fn decode_row<T: Coded>(plain: &[u8]) -> Result<T, DecodeError> {
     let fields = plain
         .strip_prefix(&T::VERSION.to_le_bytes())
         .ok_or(DecodeError::Malformed)?;
-    let (row, read) = bincode::serde::decode_from_slice(fields, CONFIG)
-        .or_else(|_| {
-            bincode::serde::decode_from_slice(
-                &allod_crypto::Zeroizing::new([fields, &ZEROS].concat()),
-                CONFIG,
-            )
-        })
-        .map_err(|_| DecodeError::Malformed)?;
+    let decoded = bincode::serde::decode_from_slice(fields, CONFIG).or_else(|_| {
+        let extended = allod_crypto::Zeroizing::new([fields, &ZEROS].concat());
+        bincode::serde::decode_from_slice(&extended, CONFIG)
+    });
+    let (row, consumed) = decoded.map_err(|_| DecodeError::Malformed)?;
 
-    if read < fields.len() {
+    if consumed < fields.len() {
         Err(DecodeError::Malformed)
     } else {
         Ok(row)
@@ -166,7 +164,7 @@ pub(crate) fn decode_row<T: Coded>(plain: &[u8]) -> Result<T, DecodeError> {
 /// Reads a byte array in a loop. serde's own visitor makes a call for each byte, and the busiest
 /// rows are mostly keys, ids and hashes.
 pub(crate) fn array<'de, D: Deserializer<'de>, A: Default + BorrowMut<[u8; N]>, const N: usize>(
-    from: D,
+    deserializer: D,
 ) -> Result<A, D::Error> {
     struct Filling<'a>(&'a mut [u8]);
 
@@ -189,20 +187,22 @@ pub(crate) fn array<'de, D: Deserializer<'de>, A: Default + BorrowMut<[u8; N]>, 
     }
 
     let mut array = A::default();
-    from.deserialize_tuple(N, Filling(array.borrow_mut()))?;
+    deserializer.deserialize_tuple(N, Filling(array.borrow_mut()))?;
     Ok(array)
 }
 
-fn write<T: Serialize>(value: &T, to: &mut impl Writer) {
-    bincode::serde::encode_into_writer(value, to, CONFIG)
+fn write<T: Serialize>(value: &T, writer: &mut impl Writer) {
+    bincode::serde::encode_into_writer(value, writer, CONFIG)
         .expect("wire types are within the cap and always encode");
 }
 
 /// Whether the value encodes to `body`. It compares while encoding, so no copy of the plaintext is
 /// made.
 fn is_encoding_of<T: Serialize>(value: &T, body: &[u8]) -> bool {
-    let mut same = Same(body);
-    bincode::serde::encode_into_writer(value, &mut same, CONFIG).is_ok() && same.0.is_empty()
+    let mut comparer = Same(body);
+    let matches = bincode::serde::encode_into_writer(value, &mut comparer, CONFIG).is_ok();
+    let Same(unmatched) = comparer;
+    matches && unmatched.is_empty()
 }
 
 struct Appending<'b>(&'b mut Vec<u8>);
@@ -214,7 +214,7 @@ impl Writer for Appending<'_> {
     }
 }
 
-/// The bytes that the rest of the encoding has to match.
+/// A writer that compares instead of writing. It holds the bytes that are still expected.
 struct Same<'b>(&'b [u8]);
 
 impl Writer for Same<'_> {

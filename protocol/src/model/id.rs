@@ -24,7 +24,8 @@ pub trait ShortId: Copy + From<[u8; 16]> + Into<[u8; 16]> + std::fmt::Display {
 macro_rules! id {
     ($(#[$doc:meta])* $name:ident, $letter:literal) => {
         $(#[$doc])*
-        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, serde::Serialize, serde::Deserialize)]
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+        #[derive(serde::Serialize, serde::Deserialize)]
         pub struct $name(#[serde(deserialize_with = "crate::model::codec::array")] [u8; 16]);
 
         impl $name {
@@ -60,7 +61,8 @@ macro_rules! id {
             /// Reads the full written form, and nothing else.
             #[must_use]
             pub fn whole(text: &str) -> Option<Self> {
-                Some(Self(Self::beginning(text)?.try_into().ok()?)).filter(|id| id.long() == text)
+                let id = Self(Self::beginning(text)?.try_into().ok()?);
+                (id.long() == text).then_some(id)
             }
 
             /// The full written form: the prefix and 26 letters.
@@ -209,13 +211,14 @@ impl RelationshipId {
     }
 }
 
+/// The written form of an id: the prefix, and 26 letters of Base32.
 pub(crate) fn long(prefix: &str, bytes: &[u8; 16]) -> String {
     let number = u128::from_be_bytes(*bytes);
     let mut text = String::with_capacity(prefix.len() + 26);
     text.push_str(prefix);
-    for place in (0..26u32).rev() {
+    for position in (0..26u32).rev() {
         // The first letter carries three bits, each other one five.
-        let index = (number >> (5 * place)) & 31;
+        let index = (number >> (5 * position)) & 31;
         text.push(char::from(
             ALPHABET[usize::try_from(index).expect("five bits fit")],
         ));
@@ -224,12 +227,12 @@ pub(crate) fn long(prefix: &str, bytes: &[u8; 16]) -> String {
 }
 
 /// Joins the first five of these ids in sorted order, with commas.
-pub fn some_of(long: impl Iterator<Item = String>) -> String {
+pub fn some_of(ids: impl Iterator<Item = String>) -> String {
     const NAMED_MAX: usize = 5;
-    let mut long: Vec<String> = long.collect();
-    long.sort();
-    long.truncate(NAMED_MAX);
-    long.join(", ")
+    let mut ids: Vec<String> = ids.collect();
+    ids.sort();
+    ids.truncate(NAMED_MAX);
+    ids.join(", ")
 }
 
 /// Shortens each full id in `text` for display. An id stays whole if it is part of a path, or if
@@ -237,20 +240,24 @@ pub fn some_of(long: impl Iterator<Item = String>) -> String {
 #[must_use]
 pub fn abridged(text: &str) -> String {
     const SHOWN: usize = "g-".len() + SHOWN_LETTERS;
-    let is_gap = |c: char| !c.is_alphanumeric() && !"-_/.".contains(c);
-    let ids: Vec<&str> = text.split(is_gap).filter_map(whole_id).collect();
-    let mut shown = String::with_capacity(text.len());
-    for piece in text.split_inclusive(is_gap) {
-        let is_distinct = |id: &&str| {
-            ids.iter()
-                .all(|other| other == id || other[..SHOWN] != id[..SHOWN])
-        };
-        match whole_id(piece.trim_end_matches(is_gap)).filter(is_distinct) {
-            Some(id) => shown.extend([&id[..SHOWN], &piece[id.len()..]]),
-            None => shown.push_str(piece),
+    let is_separator = |c: char| !c.is_alphanumeric() && !"-_/.".contains(c);
+    let ids: Vec<&str> = text.split(is_separator).filter_map(whole_id).collect();
+    let is_ambiguous = |id: &str| {
+        ids.iter()
+            .any(|other| *other != id && other[..SHOWN] == id[..SHOWN])
+    };
+
+    let mut shortened = String::with_capacity(text.len());
+    for piece in text.split_inclusive(is_separator) {
+        match whole_id(piece.trim_end_matches(is_separator)) {
+            Some(id) if !is_ambiguous(id) => {
+                shortened.push_str(&id[..SHOWN]);
+                shortened.push_str(&piece[id.len()..]);
+            }
+            _ => shortened.push_str(piece),
         }
     }
-    shown
+    shortened
 }
 
 /// The word without trailing full stops, if it is a full id. Pseudonyms don't count, since they
@@ -258,7 +265,8 @@ pub fn abridged(text: &str) -> String {
 fn whole_id(word: &str) -> Option<&str> {
     let id = word.trim_end_matches('.');
     let (prefix, letters) = id.split_once('-')?;
-    (prefix.len() == 1 && prefix != "p" && whole_bytes(letters)?.len() == 16).then_some(id)
+    let is_full_id = prefix.len() == 1 && prefix != "p" && whole_bytes(letters)?.len() == 16;
+    is_full_id.then_some(id)
 }
 
 const NO_DIGIT: u8 = u8::MAX;
@@ -266,10 +274,10 @@ const NO_DIGIT: u8 = u8::MAX;
 /// The Base32 digit value of each byte.
 const DIGITS: [u8; 256] = {
     let mut digits = [NO_DIGIT; 256];
-    let mut place = 0;
-    while place < ALPHABET.len() {
-        digits[ALPHABET[place] as usize] = place as u8;
-        place += 1;
+    let mut index = 0;
+    while index < ALPHABET.len() {
+        digits[ALPHABET[index] as usize] = index as u8;
+        index += 1;
     }
     digits
 };

@@ -76,9 +76,9 @@ pub const BOXES_A_DAY: u64 = 500;
 pub const MARKET_SCALE_MAX: u32 = 16;
 /// Most open asks from one peer. More are refused, so that nobody can flood a person.
 pub const OPEN_ASKS_MAX: usize = 32;
-/// The recipients of one purpose, ask or grant. A person has to read them all before saying yes.
+/// Most recipients of one purpose, ask or grant. A person has to read them all before consenting.
 pub const RECIPIENTS_MAX: usize = 8;
-/// The selectors that one recipient gets.
+/// Most selectors that one recipient gets.
 pub const RECIPIENT_SELECTORS_MAX: usize = 32;
 /// Most entries in one sync message, whatever their size.
 pub const ENTRIES_PER_SYNC_MAX: usize = 256;
@@ -153,8 +153,8 @@ pub const INVITATION_LIFETIME_MAX: Duration = Duration::from_secs(3_600);
 /// How long accepting a code may take on a bad line. Connecting and each of the handshake's steps
 /// have half a minute.
 pub const ACCEPT_WITHIN: Duration = Duration::from_secs(180);
-/// The longest loan that an ask can name by its length: a hundred years, so that its end is a date
-/// that can be shown.
+/// The longest grant that an ask can name by its duration: a hundred years, so that its end is a
+/// date that can be shown.
 pub const LASTS_MAX: Duration = Duration::from_secs(36_525 * 86_400);
 /// Default lease of a grant in mode follow.
 pub const LEASE_DEFAULT: Duration = Duration::from_secs(7 * 86_400);
@@ -180,7 +180,7 @@ pub(crate) const ALL_QUOTAS_BYTES: u64 = 2 * 1024 * 1024;
 /// The first part of each peer's quota, which others can't use up: two revocations.
 pub(crate) const QUOTA_RESERVED_BYTES: u64 = 4 * 1024;
 /// What one peer may make us store of each of its grants, asks, requests, spare keys and use
-/// reports, ended ones included. It holds about 3,000 loans of an address, and loads in a few
+/// reports, ended ones included. It holds about 3,000 grants of an address, and loads in a few
 /// hundredths of a second.
 pub const PEER_BUDGET_BYTES: u64 = 4 << 20;
 /// The size of one customer's log at a company. A million lent values take about 150 MB.
@@ -197,15 +197,15 @@ pub(crate) const BUDGET_GROWTH: u64 = 8;
 /// What a read or a write of a row may have before it counts as heavy work. Packs and usual rows
 /// stay below it.
 pub(crate) const LIGHT_ROWS_BYTES: usize = 8 * 1024;
-/// The heavy work, and the rows written, after which the rest of a message's entries wait to be
-/// resent.
+/// The heavy work after which the rest of a message's entries wait to be resent.
 pub(crate) const MESSAGE_HEAVY_BYTES: usize = 2 << 20;
+/// The number of rows written after which the rest of a message's entries wait to be resent.
 pub(crate) const MESSAGE_WRITES_MAX: usize = 16_384;
 /// Most assistants in one home. Each has an engine in memory and a socket.
 pub(crate) const AGENTS_MAX: usize = 16;
-/// The longest loan to an assistant unless the person names an end: enough for one task.
+/// The duration of a grant to an assistant unless the person names an end: enough for one task.
 pub const AGENT_LOAN: Duration = Duration::from_secs(3_600);
-/// The longest loan to an assistant.
+/// The longest grant to an assistant.
 pub const AGENT_LOAN_MAX: Duration = Duration::from_secs(86_400);
 /// Live reads an hour under one reference grant.
 pub const READS_PER_HOUR: u32 = 60;
@@ -222,8 +222,8 @@ pub(crate) const REKEYS_AHEAD_MAX: u64 = 8;
 pub(crate) const HINT_EVERY: Duration = Duration::from_secs(60);
 /// How long a restored peer gets no values. The true owner's node has a long weekend to show up.
 pub const RESTORE_PAUSE: Duration = Duration::from_secs(72 * 3_600);
-/// The longest wait between two looks for a restore's key. It leaves time to end a pause within ten
-/// minutes.
+/// The longest wait between two checks for a restore's key. It leaves time to end a pause within
+/// ten minutes.
 pub const RESTORE_LOOK_EVERY: Duration = Duration::from_secs(360);
 /// Most keys of restores that a company's file names. They fill less than two thirds of it.
 pub const RESTORE_KEYS_MAX: usize = 128;
@@ -236,7 +236,7 @@ pub const BACKUP_AGE_MAX: Duration = Duration::from_secs(396 * 86_400);
 /// How long an offer that awaits approval blocks others after it was last repeated. A running node
 /// repeats it every five minutes.
 pub(crate) const OFFER_KEEPS_ITS_PLACE: Duration = Duration::from_secs(3_600);
-/// A peer is told of a second node in its name at most this often.
+/// A peer is notified at most this often that a second node claims its identity.
 pub(crate) const RIVAL_TOLD_EVERY: Duration = Duration::from_secs(86_400);
 /// How long a request, its answer or an agreement is kept as proof after the last entry about it:
 /// five years, the usual limitation period.
@@ -248,16 +248,16 @@ pub const MARKETS_MAX: usize = 3;
 /// The most boxes of one side of a relationship: at its own markets, and at those that the
 /// invitation named.
 pub const PEER_BOXES_MAX: usize = 2 * MARKETS_MAX;
-/// A market's address. Three of them must fit into a wish.
+/// Longest address of a market. Three of them must fit into a wish.
 pub const MARKET_URL_MAX_BYTES: usize = 100;
-/// Any message at a market. The largest is a frame that holds a whole message of a session.
+/// Largest post at a market: a frame that holds a whole message of a session.
 pub const POST_MAX_BYTES: usize = MESSAGE_MAX_BYTES + 8 * 1_024;
-/// The entries of one kept message. It has room for all that is cut ahead, the largest cut after
-/// that, and an end.
+/// Total size of the entries in one kept message. It fits [`KEPT_AHEAD_MAX_BYTES`], one more entry
+/// of the largest size, and an entry that ends a grant.
 pub(crate) const KEPT_MAX_BYTES: usize = 768 * 1024;
 /// The largest post that a full market still keeps in a box.
 pub const KEPT_SMALL_BYTES: usize = 32 * 1024;
-/// The plaintext of a recall, about 500 loans of an address. Its padding makes it 16 KiB, so its
+/// The plaintext of a recall, about 500 grants of an address. Its padding makes it 16 KiB, so its
 /// post is a small one.
 pub const RECALL_MAX_BYTES: usize = 16_000;
 /// The last sweeps of its own that a lender names in a grant. An earlier one has long arrived or
@@ -269,9 +269,9 @@ pub(crate) const SWEEPS_REMEMBERED_MAX: usize = 32;
 pub(crate) const FORMER_BOXES_KEPT: Duration = LEASE_MAX;
 /// Most such boxes of one peer: those of two lists.
 pub(crate) const FORMER_BOXES_MAX: usize = 2 * PEER_BOXES_MAX;
-/// Nothing more is cut for a peer that is away once so many entries wait for it.
+/// No more entries of values are written for an offline peer once this many entries wait for it.
 pub const KEPT_AHEAD_MAX: u64 = 64;
-/// Or once they have this size.
+/// Like [`KEPT_AHEAD_MAX`], for the total size of the waiting entries.
 pub(crate) const KEPT_AHEAD_MAX_BYTES: usize = 192 * 1024;
 /// The messages that we write to one peer in a day.
 pub const MESSAGES_SENT_A_DAY: u32 = 50;
@@ -283,7 +283,7 @@ pub const MESSAGES_WAITING_MAX: usize = 20;
 pub const MESSAGES_HEARD_A_DAY: u32 = 200;
 /// The most devices that are linked or wait to be.
 pub const DEVICES_MAX: usize = 8;
-/// The loans that a device lists to another, by their encoded size. That is about 800 loans of an
+/// The encoded size of the grants that a device lists to another. That is about 800 grants of an
 /// address.
 pub const DEVICE_LOANS_MAX_BYTES: usize = 96 * 1024;
 /// A longer detail, such as a name or a street, is not offered to another device.
@@ -298,9 +298,9 @@ pub const WISH_SENTENCE_MAX_BYTES: usize = 400;
 pub const WISH_LIFETIME_MAX: Duration = Duration::from_secs(30 * 86_400);
 /// A posted offer, with its seller's keys and signature.
 pub const OFFER_MAX_BYTES: usize = 6_144;
-/// An offer without these.
+/// Largest offer, without its seller's keys and signature.
 pub const OFFER_CONTENT_MAX_BYTES: usize = 4_096;
-/// The most areas, rates, criteria, facts, asked things or terms of one offer.
+/// Most areas, rates, criteria, facts, requested fields or terms of one offer.
 pub const OFFER_ITEMS_MAX: usize = 32;
 /// How long an offer is valid at most.
 pub const OFFER_LIFETIME_MAX: Duration = Duration::from_secs(366 * 86_400);

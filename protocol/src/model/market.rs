@@ -10,7 +10,7 @@ use strum::{EnumCount, EnumIter, EnumString, IntoStaticStr};
 use crate::model::{id::id, limits::MARKET_URL_MAX_BYTES};
 
 id!(
-    /// A wish. Its owner and each company that hears of it know it under different ids.
+    /// A wish. Its owner and each company that receives it know it under different ids.
     IntentId, "i-");
 id!(
     /// An offer or a quote.
@@ -35,15 +35,25 @@ id!(
 )]
 #[strum(serialize_all = "snake_case")]
 pub enum Category {
+    /// Energy supply.
     Energy,
+    /// Phone contracts.
     Phone,
+    /// Insurance.
     Insurance,
+    /// Banking.
     Bank,
+    /// Housing and the household.
     Home,
+    /// Moving house.
     Moving,
+    /// Vehicles.
     Vehicles,
+    /// Travel.
     Travel,
+    /// Shopping.
     Shopping,
+    /// Anything else.
     Other,
 }
 
@@ -61,8 +71,8 @@ impl Category {
     }
 }
 
-/// A rounded value that is computed at home, and can leave in place of the data behind it. Its word
-/// is its path.
+/// A rounded value that the person's node computes, and lends in place of the data behind it
+/// (`docs/PROTOCOL.md` §10.6). Its text form is its path.
 #[derive(
     Clone,
     Copy,
@@ -79,18 +89,25 @@ impl Category {
     IntoStaticStr,
 )]
 pub enum ComputedAnswer {
+    /// Whether the person is 18 or older.
     #[strum(serialize = "answer/age/over-18")]
     Over18,
+    /// The lower end of the person's age band.
     #[strum(serialize = "answer/age/band")]
     AgeBand,
+    /// The [`Area`] in which the person lives.
     #[strum(serialize = "answer/home/area")]
     HomeArea,
+    /// Energy use per year, in kWh.
     #[strum(serialize = "answer/energy/yearly")]
     EnergyYearly,
+    /// The percentage of energy that is used from 22:00 to 06:00.
     #[strum(serialize = "answer/energy/night-share")]
     NightShare,
+    /// Spending per month, with its currency.
     #[strum(serialize = "answer/spend/monthly")]
     SpendMonthly,
+    /// Income per month, with its currency.
     #[strum(serialize = "answer/income/monthly")]
     IncomeMonthly,
 }
@@ -122,6 +139,7 @@ impl Area {
         Self::try_from(text.to_ascii_uppercase()).ok()
     }
 
+    /// The text, in upper case.
     #[must_use]
     pub fn as_str(&self) -> &str {
         &self.0
@@ -144,12 +162,19 @@ impl TryFrom<String> for Area {
     type Error = &'static str;
 
     fn try_from(text: String) -> Result<Self, Self::Error> {
-        let is_area = matches!(
-            text.as_bytes(),
-            [b'A'..=b'Z', b'A'..=b'Z']
-                | [b'A'..=b'Z', b'A'..=b'Z', b'-', b'A'..=b'Z' | b'0'..=b'9', b'A'..=b'Z' | b'0'..=b'9']
-        );
-        if is_area {
+        let (country, region) = match text.split_once('-') {
+            Some((country, region)) => (country, Some(region)),
+            None => (text.as_str(), None),
+        };
+        let is_country = country.len() == 2 && country.bytes().all(|b| b.is_ascii_uppercase());
+        let is_region = |region: &str| {
+            region.len() == 2
+                && region
+                    .bytes()
+                    .all(|b| b.is_ascii_uppercase() || b.is_ascii_digit())
+        };
+
+        if is_country && region.is_none_or(is_region) {
             Ok(Self(text))
         } else {
             Err("not an area")
@@ -180,7 +205,9 @@ impl fmt::Display for Area {
 )]
 #[strum(serialize_all = "snake_case")]
 pub enum BoardKind {
+    /// Companies' standing offers.
     Offers,
+    /// People's wishes.
     Wishes,
 }
 
@@ -201,7 +228,9 @@ impl BoardKind {
 /// A list of messages that everybody may read, written as `offers/energy/FR`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Board {
+    /// Whether it holds offers or wishes.
     pub kind: BoardKind,
+    /// What they are about.
     pub category: Category,
     /// Always a whole country.
     pub country: Area,
@@ -267,6 +296,7 @@ impl MarketUrl {
         Self::try_from(text.to_owned()).ok()
     }
 
+    /// The canonical text.
     #[must_use]
     pub fn as_str(&self) -> &str {
         &self.0
@@ -284,9 +314,10 @@ impl TryFrom<String> for MarketUrl {
 
     fn try_from(text: String) -> Result<Self, Self::Error> {
         let (scheme, rest) = text.split_once("://").unwrap_or_default();
-        let (host, port) = rest
-            .split_once(':')
-            .map_or((rest, None), |(host, port)| (host, Some(port)));
+        let (host, port) = match rest.split_once(':') {
+            Some((host, port)) => (host, Some(port)),
+            None => (rest, None),
+        };
         let is_label = |label: &str| {
             !label.is_empty()
                 && label
@@ -297,6 +328,7 @@ impl TryFrom<String> for MarketUrl {
             port.parse::<u16>()
                 .is_ok_and(|number| number > 0 && number.to_string() == port)
         };
+
         let is_allowed = match scheme {
             "https" => port != Some("443"),
             "http" => matches!(host, "localhost" | "127.0.0.1"),
@@ -320,15 +352,20 @@ impl fmt::Display for MarketUrl {
 /// A market, and how it may be contacted.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct MarketAccess {
+    /// The market's address.
     pub url: MarketUrl,
+    /// Who chose it, which decides whether private addresses and a proxy are allowed.
     pub named_by: NamedBy,
 }
 
 /// Who chose a market.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum NamedBy {
-    /// Our own person added it, perhaps with the URL of a proxy.
-    Us { proxy: Option<String> },
+    /// Our own person added it.
+    Us {
+        /// The URL of a proxy through which it is contacted.
+        proxy: Option<String>,
+    },
     /// An invitation, a peer, a wish or an offer named it. It is contacted only at a public
     /// address.
     Others,
@@ -339,6 +376,7 @@ pub enum NamedBy {
 pub struct BoxSecret([u8; 32]);
 
 impl BoxSecret {
+    /// A fresh random secret.
     pub fn random(rng: &mut dyn CryptoRng) -> Self {
         Self(*SecretKey::random(rng).expose())
     }
@@ -360,6 +398,7 @@ impl BoxSecret {
         Self::at(&backup_key.derive(b"allod/backup-box/1"), market)
     }
 
+    /// Wraps the bytes of an existing secret.
     #[must_use]
     pub const fn from_bytes(bytes: [u8; 32]) -> Self {
         Self(bytes)
@@ -371,6 +410,7 @@ impl BoxSecret {
         &self.0
     }
 
+    /// The public name of its box, which is a hash of the secret.
     #[must_use]
     pub fn name(&self) -> BoxName {
         BoxName(first_half(sha256(&[b"allod/box/1", &self.0])))
@@ -389,17 +429,20 @@ impl fmt::Debug for BoxSecret {
     }
 }
 
-/// Whoever knows a box's name can post to it.
+/// The public name of a box. Whoever knows it can post to the box.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct BoxName(pub [u8; 16]);
 
-/// Where to post for somebody.
+/// A box and the market that has it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct BoxAddress {
+    /// The market.
     pub market: MarketUrl,
+    /// The box's name there.
     pub name: BoxName,
 }
 
+/// Truncates a hash to 16 bytes.
 pub(crate) fn first_half(hash: [u8; 32]) -> [u8; 16] {
     std::array::from_fn(|index| hash[index])
 }

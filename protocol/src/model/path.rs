@@ -147,19 +147,7 @@ impl RecordId {
     pub fn escape(text: &str) -> Result<Self, PathError> {
         let mut escaped = String::new();
         for character in text.nfc() {
-            let mut next = String::new();
-            if is_plain(character) && character != '%' {
-                next.push(character);
-            } else {
-                let mut utf8 = [0; 4];
-                next.extend(
-                    character
-                        .encode_utf8(&mut utf8)
-                        .bytes()
-                        .map(percent_encoding::percent_encode_byte),
-                );
-            }
-
+            let next = escape_character(character);
             if escaped.len() + next.len() > RECORD_ID_MAX_BYTES {
                 break;
             }
@@ -173,6 +161,19 @@ impl RecordId {
     pub fn as_str(&self) -> &str {
         &self.0
     }
+}
+
+/// The character itself if an id may hold it, or else its percent-encoding.
+fn escape_character(character: char) -> String {
+    if is_plain(character) && character != '%' {
+        return character.to_string();
+    }
+
+    let mut buffer = [0; 4];
+    let utf8 = character.encode_utf8(&mut buffer);
+    utf8.bytes()
+        .map(percent_encoding::percent_encode_byte)
+        .collect()
 }
 
 fn is_id(text: &str) -> bool {
@@ -209,10 +210,12 @@ impl fmt::Display for RecordId {
     }
 }
 
-/// `kind/id`.
+/// The path of a record: `kind/id`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct RecordPath {
+    /// The record's kind.
     pub kind: Kind,
+    /// Its id within that kind.
     pub id: RecordId,
 }
 
@@ -248,10 +251,12 @@ impl fmt::Display for RecordPath {
     }
 }
 
-/// `kind/id/field`.
+/// The path of a field: `kind/id/field`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct FieldPath {
+    /// The record that has the field.
     pub record: RecordPath,
+    /// The field's name.
     pub field: FieldName,
 }
 
@@ -300,7 +305,9 @@ impl fmt::Display for FieldPath {
 /// A record or a field: what `get`, `history` and `remove` take.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Path {
+    /// A whole record.
     Record(RecordPath),
+    /// One field.
     Field(FieldPath),
 }
 
@@ -328,8 +335,15 @@ impl fmt::Display for Path {
 /// What is lent or asked for: one field, or one field in all present and future records of a kind.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Selector {
+    /// One field of one record: `kind/id/field`.
     Field(FieldPath),
-    Column { kind: Kind, field: FieldName },
+    /// One field of every record of a kind: `kind/*/field`.
+    Column {
+        /// The kind of the records.
+        kind: Kind,
+        /// The field's name.
+        field: FieldName,
+    },
 }
 
 impl Selector {

@@ -61,13 +61,13 @@ impl Purpose {
     /// # Errors
     /// The three nearest terms, best first.
     pub fn parse(word: &str) -> Result<Self, Vec<&'static str>> {
-        let plain = plain(word.strip_prefix("dpv:").unwrap_or(word));
-        let found = TERMS.iter().find(|(term, words)| {
-            plain == term.to_ascii_lowercase() || words.contains(&plain.as_str())
+        let normalized = plain(word.strip_prefix("dpv:").unwrap_or(word));
+        let found = TERMS.iter().find(|(term, short_words)| {
+            normalized == term.to_ascii_lowercase() || short_words.contains(&normalized.as_str())
         });
         match found {
             Some((term, _)) => Ok(Self((*term).to_owned())),
-            None => Err(nearest(&plain)),
+            None => Err(nearest(&normalized)),
         }
     }
 
@@ -106,47 +106,42 @@ fn plain(word: &str) -> String {
         .collect()
 }
 
+/// The three terms that are most similar to a normalised word, best first.
 fn nearest(word: &str) -> Vec<&'static str> {
-    let mut scored: Vec<(usize, &'static str)> = TERMS
-        .iter()
-        .map(|(term, words)| {
-            let lower = term.to_ascii_lowercase();
-            let candidates = words.iter().copied().chain([lower.as_str()]);
-            let score = candidates
-                .map(|candidate| {
-                    let shared = shared_pieces(word, candidate);
-                    if word.len() > 2 && (candidate.contains(word) || word.contains(candidate)) {
-                        0
-                    } else {
-                        100 - shared
-                    }
-                })
-                .min()
-                .unwrap_or(100);
-            (score, *term)
-        })
-        .collect();
+    let mut scored: Vec<(usize, &'static str)> = Vec::new();
+    for (term, short_words) in TERMS {
+        let mut best = distance(word, &term.to_ascii_lowercase());
+        for short_word in *short_words {
+            best = best.min(distance(word, short_word));
+        }
+        scored.push((best, *term));
+    }
+
     scored.sort();
     scored.into_iter().take(3).map(|(_, term)| term).collect()
 }
 
+/// How different two words are, from 0 if one contains the other to 100 if they share no trigram.
+fn distance(word: &str, candidate: &str) -> usize {
+    if word.len() > 2 && (candidate.contains(word) || word.contains(candidate)) {
+        0
+    } else {
+        100 - shared_trigrams_percent(word, candidate)
+    }
+}
+
 /// The trigrams that both words share, as a percentage of the shorter word's.
-fn shared_pieces(one: &str, other: &str) -> usize {
-    let pieces = |word: &str| -> Vec<String> {
-        word.as_bytes()
-            .windows(3)
-            .map(|w| String::from_utf8_lossy(w).into_owned())
-            .collect()
-    };
-    let one = pieces(one);
-    let other = pieces(other);
-    let least = one.len().min(other.len());
-    let shared = one
+fn shared_trigrams_percent(first: &str, second: &str) -> usize {
+    let first: Vec<&[u8]> = first.as_bytes().windows(3).collect();
+    let second: Vec<&[u8]> = second.as_bytes().windows(3).collect();
+    let shorter = first.len().min(second.len());
+    let shared = first
         .iter()
-        .filter(|piece| other.contains(piece))
-        .count()
-        .min(least);
-    (shared * 100).checked_div(least).unwrap_or(0)
+        .filter(|trigram| second.contains(trigram))
+        .count();
+    (shared.min(shorter) * 100)
+        .checked_div(shorter)
+        .unwrap_or(0)
 }
 
 #[cfg(test)]

@@ -11,28 +11,51 @@ use crate::model::{id::some_of, path::PathError, time::Timestamp, value::ValueEr
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, EnumIter, EnumString, IntoStaticStr)]
 #[strum(serialize_all = "snake_case")]
 pub enum Code {
+    /// The command or its arguments are wrong.
     Usage,
+    /// The node is not running.
     NotRunning,
+    /// What the command names does not exist.
     NotFound,
+    /// No grant allows the read.
     NoGrant,
+    /// The grant was revoked or given back.
     Revoked,
+    /// A grant, an invitation or an offer has expired.
     Expired,
+    /// The grant's lease has run out, and the lender has not renewed it.
     LeaseOver,
+    /// A person, a peer or a rule declined.
     Declined,
+    /// The vault is locked.
     Locked,
+    /// Stored data is damaged.
     Damaged,
+    /// A peer's history or identity contradicts what we know.
     Forked,
+    /// A peer or a server did not answer.
     Unreachable,
+    /// The input is malformed.
     Invalid,
+    /// The present state does not allow the command.
     Conflict,
+    /// The input exceeds a limit on size.
     TooLarge,
+    /// The name or the relationship exists already.
     AlreadyExists,
+    /// The node could not do it, for example because the disk is full.
     Failed,
+    /// The caller has no valid API key or login.
     Unauthorized,
+    /// The caller's role or scope does not allow it.
     Forbidden,
+    /// A mail server refused our login.
     LoginRefused,
+    /// A mail server requires OAuth.
     NeedsOauth,
+    /// A mail server offers no trusted TLS connection.
     Untrusted,
+    /// A mail server rejected what we sent.
     Rejected,
 }
 
@@ -74,8 +97,11 @@ impl Code {
 /// One argument of a refusal's message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Fact {
+    /// A name, an id or a path.
     Text(String),
+    /// A count or a limit.
     Number(u64),
+    /// A point in time.
     Time(Timestamp),
 }
 
@@ -88,7 +114,15 @@ macro_rules! refusals {
         $(#[$of])*
         #[derive(Clone, Debug, PartialEq, Eq)]
         pub enum $type {
-            $( $(#[$doc])* $name { $($field: $crate::refusals!(@type $kind)),* }, )*
+            $(
+                $(#[$doc])*
+                $name {
+                    $(
+                        #[doc = concat!("The message's argument `", stringify!($field), "`.")]
+                        $field: $crate::refusals!(@type $kind)
+                    ),*
+                },
+            )*
         }
 
         impl $type {
@@ -112,12 +146,14 @@ macro_rules! refusals {
             }
         }
     };
-    ($(#[$of:meta])* $type:ident: $( $(#[$doc:meta])* $name:ident $facts:tt = $id:literal, $code:ident; )*) => {
+    ($(#[$of:meta])* $type:ident:
+        $( $(#[$doc:meta])* $name:ident $facts:tt = $id:literal, $code:ident; )*) => {
         $crate::refusals! { $(#[$of])* $type: $( $(#[$doc])* $name $facts = $id; )* }
 
         impl $type {
             /// Each case's code.
-            pub const CODES: &[$crate::model::refusal::Code] = &[ $( $crate::model::refusal::Code::$code, )* ];
+            pub const CODES: &[$crate::model::refusal::Code] =
+                &[ $( $crate::model::refusal::Code::$code, )* ];
 
             /// Its stable code.
             #[must_use]
@@ -172,42 +208,67 @@ refusals! {
     OnlyCompaniesHaveAccounts { } = "only-companies-accounts", Usage;
     /// A person has no customers, feed or systems.
     OnlyCompanies { } = "only-companies", Usage;
+    /// The company has set up no mirror.
     NoMirror { } = "mirror-none", NotFound;
+    /// No system has this name.
     NoSystem { name: Text } = "system-unknown", NotFound;
+    /// The system has no webhook.
     NoWebhook { name: Text } = "system-no-webhook", Usage;
+    /// Another system has this name.
     SystemNameTaken { name: Text } = "system-name-taken", AlreadyExists;
+    /// A system cannot have this name.
     BadSystemName { name: Text } = "system-bad-name", Usage;
+    /// The limit of systems is reached.
     TooManySystems { most: Number } = "system-too-many", Conflict;
     /// The mirror is a system that has its own commands.
     SystemIsMirror { } = "system-is-mirror", Usage;
     /// The call to the gateway has no key, or one that is unknown or ended.
     Unauthorized { } = "keys-unauthorized", Unauthorized;
+    /// No API key has this name or id.
     NoKey { name: Text } = "keys-unknown", NotFound;
+    /// The API key's name is empty, too long, or not one line.
     BadKeyName { most: Number } = "keys-bad-name", Usage;
-    /// `word` is empty if no scope was named.
+    /// The word is not a scope of an API key. It is empty if no scope was named.
     BadScope { word: Text } = "keys-bad-scope", Usage;
+    /// The limit of API keys is reached.
     TooManyKeys { most: Number } = "keys-too-many", Conflict;
     /// The name or the password is wrong, or the login was removed or is turned off.
     LoginRefused { } = "staff-refused", Unauthorized;
+    /// Only the owner can change a customer's name or number.
     OwnerLabels { } = "staff-owner-labels", Forbidden;
     /// An employee named a bank account that is not the company's own.
     OwnerNamesAccounts { } = "staff-owner-names-accounts", Forbidden;
+    /// Only the owner can send a credit note, a correction or a file.
     OwnerSendsInvoice { } = "staff-owner-sends-invoice", Forbidden;
+    /// No login has this name.
     NoLogin { name: Text } = "staff-unknown", NotFound;
+    /// A login has this name already.
     LoginExists { name: Text } = "staff-exists", AlreadyExists;
+    /// A login cannot have this name.
     BadLoginName { most: Number } = "staff-bad-name", Usage;
+    /// The limit of logins is reached.
     TooManyLogins { most: Number } = "staff-too-many", Conflict;
+    /// The text is not a cursor of the audit log.
     BadAuditCursor { } = "audit-bad-cursor", Usage;
     /// The text is not the whole id of a customer.
     NoPerson { id: Text } = "gateway-no-person", NotFound;
+    /// The limit of downloads that are not confirmed as deleted is reached.
     TooManyDownloads { most: Number } = "downloads-too-many", Conflict;
+    /// No connected customer matches the download.
     NothingToDownload { } = "downloads-nobody", NotFound;
+    /// The recipient's name is empty, too long, or not one line.
     BadRecipientName { most: Number } = "recipient-bad-name", Usage;
+    /// The recipient's site is not a plain host name.
     BadRecipientSite { } = "recipient-bad-site", Usage;
+    /// The recipient gets no selectors, or too many.
     BadRecipientSelection { most: Number } = "recipient-bad-selection", Usage;
+    /// The limit of recipients for one purpose is reached.
     TooManyRecipients { most: Number } = "recipient-too-many", Usage;
+    /// No recipient has this name.
     NoRecipient { name: Text } = "recipient-unknown", NotFound;
+    /// No active grant of this customer names the recipient.
     RecipientNotNamed { name: Text } = "recipient-not-named", NoGrant;
+    /// The record of an age check is malformed.
     BadCheck { } = "checked-malformed", Usage;
     /// The text is no cursor of a feed.
     BadCursor { } = "feed-bad-cursor", Usage;
@@ -265,7 +326,9 @@ refusals! {
     PartTakesNoRecords { } = "rights-part-no-records", Usage;
     /// A page of a part is not the next one, nor one that came before.
     PartPageOutOfOrder { page: Number, next: Number } = "rights-part-page", Conflict;
+    /// A system's part of an answer exceeds the limits.
     PartTooLarge { } = "rights-part-too-large", TooLarge;
+    /// A system's part of an answer holds this record twice.
     PartRecordTwice { record: Text } = "rights-part-record-twice", Usage;
     /// A part keeps records without a ground, or until a time that has passed.
     PartKeepsBadly { kind: Text } = "rights-part-keeps-badly", Usage;
@@ -275,37 +338,47 @@ refusals! {
     OnlyPeopleWish { } = "trade-only-people", Usage;
     /// Wishes go to companies.
     NotASeller { peer: Text } = "trade-not-a-seller", Usage;
+    /// The wish has no description.
     WishWithoutText { } = "trade-no-text", Usage;
     /// A wish cannot leave without an area.
     WishWithoutArea { } = "trade-no-area", Usage;
     /// The wish would end in the past, or more than thirty days ahead.
     BadWishEnd { } = "trade-bad-end", Usage;
+    /// The limit of open wishes is reached.
     TooManyWishes { most: Number } = "trade-too-many-wishes", Conflict;
-    /// A wish is to tell too many computed answers, or the income.
+    /// A wish is to reveal too many computed answers, or the income.
     BadTells { most: Number } = "trade-bad-tells", Usage;
-    /// The wish has left already, with other answers or another sentence.
+    /// The wish was sent already, with other answers or another sentence.
     WishIsOut { id: Text } = "trade-wish-is-out", Conflict;
     /// None of our markets can serve for this.
     NoMarketToUse { } = "trade-no-market", Declined;
     /// An offer was chosen for the wish, and that choice has not ended.
     ChoiceWaits { id: Text } = "trade-choice-waits", Conflict;
+    /// No offer has this id.
     NoSuchOffer { id: Text } = "trade-no-offer", NotFound;
     /// The offer breaks a limit.
     BadOffer { } = "trade-bad-offer", Invalid;
     /// A standing offer names no area.
     OfferWithoutArea { } = "trade-offer-no-area", Invalid;
+    /// The limit of our own offers is reached.
     TooManyOffers { most: Number } = "trade-too-many-offers", Conflict;
+    /// The limit of offers that are typed in for one wish is reached.
     TooManyTyped { most: Number } = "trade-too-many-typed", Conflict;
+    /// The limit of blocked domains is reached.
     TooManyBlocked { most: Number } = "trade-too-many-blocked", Conflict;
+    /// The limit of our quotes for one wish is reached.
     TooManyQuotes { most: Number } = "trade-too-many-quotes", Declined;
     /// An offer that was typed in has no seller that Allod can reach.
     OfferIsTyped { from: Text } = "trade-offer-typed", Declined;
+    /// The offer is no longer valid.
     OfferEnded { id: Text } = "trade-offer-ended", Expired;
+    /// This program does not know the offer's purpose.
     OfferPurposeUnknown { id: Text } = "trade-offer-purpose", Declined;
     /// The seller does not say that it signs the terms with this name.
     OfferAgainstTerms { id: Text, name: Text } = "trade-offer-against-terms", Declined;
-    /// The offer asks for a delicate field, and the person has not named what they lend.
+    /// The offer asks for a sensitive field, and the person has not named what they lend.
     OfferAsksDelicate { id: Text, path: Text } = "trade-offer-delicate", Usage;
+    /// The person chose a field that the offer does not ask for.
     OfferDoesNotAsk { path: Text } = "trade-offer-does-not-ask", Usage;
     /// No ask has that id.
     NoSuchAsk { id: Text } = "no-such-ask", NotFound;
@@ -313,6 +386,7 @@ refusals! {
     OnlyCompaniesProve { } = "domain-only-companies", Usage;
     /// The text is no host name.
     BadDomain { name: Text } = "domain-bad", Usage;
+    /// The limit of markets is reached.
     TooManyMarkets { most: Number } = "markets-too-many", Conflict;
     /// Our person has not added this market.
     NoSuchMarket { market: Text } = "markets-no-such", NotFound;
@@ -326,7 +400,9 @@ refusals! {
     NothingToLendAgain { peer: Text } = "rules-nothing-lent", NoGrant;
     /// A notice of a breach lacks its selectors or its text, or begins in the future.
     BadBreach { } = "watching-bad-breach", Usage;
+    /// The message has no text.
     EmptyMessage { } = "threads-empty", Usage;
+    /// A message can go to only one peer at a time.
     MessageToEverybody { } = "threads-everybody", Usage;
     /// We have written the day's number of messages to this peer.
     TooManyMessages { peer: Text, most: Number } = "threads-too-many", Conflict;
@@ -336,7 +412,7 @@ refusals! {
     AskIsOver { id: Text, state: Text } = "ask-is-over", Conflict;
     /// The ask came from us, and only the other side can answer it.
     OwnAsk { id: Text } = "own-ask", Usage;
-    /// The ask came from the other side, which alone can take it back.
+    /// The ask came from the other side, which alone can withdraw it.
     NotOwnAsk { id: Text } = "not-own-ask", Usage;
     /// No set of terms has that name.
     NoSuchTerms { name: Text } = "terms-unknown", NotFound;
@@ -362,13 +438,13 @@ refusals! {
     TermsAnswered { id: Text } = "terms-answered", Conflict;
     /// The ask brings no terms to answer.
     AskHasNoTerms { id: Text } = "terms-not-in-ask", Usage;
-    /// The terms of a loan were never proposed to the peer.
+    /// The terms of a grant were never proposed to the peer.
     TermsNotSigned { peer: Text, name: Text } = "terms-not-signed", Conflict;
-    /// The peer has not answered the terms of a loan yet.
+    /// The peer has not answered the terms of a grant yet.
     TermsAwaited { peer: Text, id: Text } = "terms-awaited", Conflict;
     /// The peer wants other terms, and the person has not answered.
     TermsDiffer { peer: Text, id: Text } = "terms-differ", Conflict;
-    /// The peer declined the terms of a loan.
+    /// The peer declined the terms of a grant.
     TermsDeclined { peer: Text } = "terms-refused", Declined;
     /// The peer is no company, or its program is too old to sign terms.
     TermsCannotBeSigned { peer: Text } = "terms-cannot-sign", Conflict;
@@ -394,16 +470,18 @@ refusals! {
     NoGrantFrom { peer: Text, path: Text } = "no-grant", NoGrant;
     /// The field is lent for several purposes, and the read names none.
     SeveralPurposes { peer: Text, path: Text, purposes: Text } = "several-purposes", NoGrant;
+    /// The parts of an address were lent at different times, so they may not belong together.
     MixedAddress { peer: Text, record: Text } = "mixed-address", Conflict;
     /// The field is lent for `purposes`, and the read names another.
-    OtherPurpose { peer: Text, path: Text, purpose: Text, purposes: Text } = "other-purpose", NoGrant;
+    OtherPurpose { peer: Text, path: Text, purpose: Text, purposes: Text }
+        = "other-purpose", NoGrant;
     /// The peer lends nothing of that record.
     NothingOfRecord { peer: Text, record: Text } = "no-grant-of-record", NoGrant;
     /// We lend that peer nothing under the selector, or nothing at all if none is named.
     NothingLent { peer: Text, selector: Text } = "nothing-lent", NotFound;
-    /// This copy of the home lists no such loan, but another copy may have made one.
+    /// This copy of the home lists no such grant, but another copy may have made one.
     LoansUnlisted { peer: Text } = "loans-unlisted", NotFound;
-    /// The peer took it back.
+    /// The peer revoked the grant.
     TakenBack { peer: Text, path: Text, at: Time } = "taken-back", Revoked;
     /// We gave it back.
     GivenBack { peer: Text, path: Text, at: Time } = "given-back", Revoked;
@@ -417,21 +495,25 @@ refusals! {
     GiftTaken { record: Text } = "give-taken", Conflict;
     /// The customer gave back a gift of this kind.
     GiftRefused { peer: Text, kind: Text } = "give-refused", Conflict;
-    /// Adding a field to the standing gift would also give it of the record `other`.
+    /// The record to give has the id `me`, which is for the company's own details.
     GiftOwnDetails { record: Text } = "give-own-details", Conflict;
     /// An ask cannot use mode give.
     GiftAsked { } = "gift-asked", Usage;
     /// Records of this kind can't be asked for, lent or given.
     ReservedKind { kind: Text } = "reserved-kind", Usage;
+    /// A record of the kind `only_for` can be selected only by `*`.
     OnlyForByName { name: Text } = "only-for-by-name", Usage;
     /// A computed answer can't be written or removed.
     AnswersAreComputed { } = "answers-are-computed", Usage;
     /// Computed answers can't be selected by `*`.
     AnswersByName { } = "answers-by-name", Usage;
+    /// A computed answer can be lent only in mode once.
     AnswersOnce { } = "answers-once", Usage;
+    /// A company has no computed answers of its own.
     AnswersOfPersons { } = "answers-of-persons", NotFound;
+    /// No computed answer has this path.
     NoSuchAnswer { path: Text } = "answers-unknown", NotFound;
-    /// No value of this answer was handed to the engine.
+    /// No value of this answer was passed to the engine.
     AnswerNotComputed { path: Text } = "answers-not-computed", NotFound;
     /// The grant is one that we gave, so we cannot give it back.
     OwnGrant { id: Text } = "own-grant", Usage;
@@ -439,7 +521,7 @@ refusals! {
     GrantIsOver { id: Text, state: Text } = "grant-is-over", Conflict;
     /// The grant ended as agreed.
     GrantExpired { peer: Text, path: Text, at: Time } = "grant-expired", Expired;
-    /// The lease has run out, because the lender has not been heard for too long.
+    /// The lease has run out, because the lender has not synced for too long.
     LeaseOver { peer: Text, heard: Time, ended: Time } = "lease-over", LeaseOver;
     /// The lender was restored from a backup, and nothing renews the lease until its pause ends.
     LenderPaused { peer: Text, until: Time } = "lender-paused", LeaseOver;
@@ -478,8 +560,11 @@ refusals! {
     BrokenOff { } = "broken-off", Declined;
     /// The peer has not said that it reads what would be sent.
     PeerTooOld { peer: Text } = "peer-too-old", Conflict;
+    /// No assistant has this name.
     NoAgent { name: Text } = "agent-unknown", NotFound;
+    /// The assistant's name is in use.
     AgentNameTaken { name: Text } = "agent-name-taken", AlreadyExists;
+    /// The limit of assistants is reached.
     TooManyAgents { most: Number } = "agent-too-many", Conflict;
     /// An assistant can't be lent to in this way.
     AgentTerms { peer: Text } = "agent-terms", Usage;
@@ -509,7 +594,7 @@ refusals! {
     NotThatPeer { peer: Text } = "moved-not-proved", Declined;
     /// Nobody answered where this peer was looked for.
     MovedSilent { peer: Text } = "moved-silent", Unreachable;
-    /// This node listens on no address that could stand in an invitation.
+    /// This node listens on no address that an invitation could name.
     NoAddress { } = "no-address", Failed;
     /// The other side is not the invitation's author, or the handshake failed.
     PairingFailed { } = "pairing-failed", Invalid;
@@ -523,20 +608,27 @@ refusals! {
     PairingUnheard { peer: Text } = "pairing-unheard", Unreachable;
     /// This home was restored, and its person has not resumed the peer's grants.
     PeerRestored { peer: Text } = "peer-restored", Conflict;
+    /// The peer was restored from a backup, and gets no values for now.
     PeerPaused { peer: Text } = "peer-paused", Conflict;
     /// A phone is not there to answer live reads.
     ReferenceOnPhone { } = "reference-on-phone", Usage;
+    /// A person's devices don't lend to each other.
     LendingToDevice { peer: Text } = "lending-to-device", Usage;
     /// A company, or whoever has a counter code, was to be linked as a device.
     NotADevice { } = "not-a-device", Usage;
+    /// No linked device has this name.
     NoSuchDevice { name: Text } = "no-such-device", NotFound;
+    /// No linked device lists a grant with this id.
     NoSuchDeviceLoan { id: Text } = "no-such-device-loan", NotFound;
+    /// The limit of linked devices is reached.
     TooManyDevices { most: Number } = "too-many-devices", Conflict;
+    /// Two nodes claim to be this peer, so the relationship is frozen.
     Contested { peer: Text } = "contested", Forked;
+    /// No restore of this peer waits for approval.
     NoBackupWaits { peer: Text } = "no-backup-waits", Conflict;
     /// This home was restored, and the peer has not synced since.
     NotHeardYet { peer: Text } = "not-heard-yet", Unreachable;
-    /// This home was restored, and what this peer lends may have been taken back since the backup
+    /// This home was restored, and what this peer lends may have been revoked since the backup
     /// was made.
     LentNotHeard { peer: Text } = "lent-not-heard", LeaseOver;
     /// Nothing is suspended towards this peer.
@@ -547,6 +639,7 @@ refusals! {
     PairingCancelled { } = "pairing-cancelled", Declined;
     /// A person's node makes no counter code.
     OnlyCompaniesHaveCodes { } = "code-only-companies", Usage;
+    /// The limit of counter codes is reached.
     TooManyCodes { most: Number } = "code-too-many", Conflict;
     /// None of our counter codes has this id, or it was withdrawn.
     NoSuchCode { id: Text } = "code-not-found", NotFound;
@@ -610,11 +703,11 @@ impl Refusal {
     }
 
     /// Refuses a text of more than `most` bytes.
-    pub(crate) fn check_length(what: &str, text: &str, most: usize) -> Result<(), Self> {
-        if text.len() > most {
+    pub(crate) fn check_length(what: &str, text: &str, max_bytes: usize) -> Result<(), Self> {
+        if text.len() > max_bytes {
             Err(Self::TextTooLong {
                 what: what.to_owned(),
-                most: most as u64,
+                most: max_bytes as u64,
             })
         } else {
             Ok(())

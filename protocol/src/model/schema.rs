@@ -59,7 +59,7 @@ pub struct Schema {
     /// transactions.
     #[serde(default)]
     pub key: Vec<Vec<FieldName>>,
-    /// The fields that are delicate ([`is_delicate`]).
+    /// The fields that are sensitive ([`is_delicate`]).
     #[serde(default)]
     delicate: Vec<String>,
     /// For a kind that holds other people's data: the id of the one record that is the person's
@@ -76,7 +76,7 @@ pub struct Field {
     /// Its name in paths.
     pub name: FieldName,
     /// Its type.
-    #[serde(rename = "type", deserialize_with = "word")]
+    #[serde(rename = "type", deserialize_with = "deserialize_type")]
     pub value_type: Type,
     /// Its name in English.
     pub en: String,
@@ -91,7 +91,7 @@ pub struct Field {
     pub century: Option<u8>,
 }
 
-fn word<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Type, D::Error> {
+fn deserialize_type<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Type, D::Error> {
     let word = String::deserialize(deserializer)?;
     Type::parse(&word).ok_or_else(|| D::Error::custom(format!("\"{word}\" is no type")))
 }
@@ -121,18 +121,18 @@ impl Schema {
     /// The definition of a field. `email_2` has that of `email`.
     #[must_use]
     pub fn field(&self, name: &FieldName) -> Option<&Field> {
-        let line = |text: &str| self.fields.iter().find(|field| field.name.as_str() == text);
-        line(name.as_str()).or_else(|| line(unnumbered(name.as_str())?))
+        let find = |text: &str| self.fields.iter().find(|field| field.name.as_str() == text);
+        find(name.as_str()).or_else(|| find(unnumbered(name.as_str())?))
     }
 
     /// The field that has this alias or French label. Returns `None` for one of the schema's own
     /// names.
     #[must_use]
-    pub fn meant_by(&self, foreign: &FieldName) -> Option<&Field> {
-        if self.field(foreign).is_some() {
+    pub fn meant_by(&self, alias: &FieldName) -> Option<&Field> {
+        if self.field(alias).is_some() {
             return None;
         }
-        let name = foreign.as_str();
+        let name = alias.as_str();
         self.fields.iter().find(|field| {
             field.fr.eq_ignore_ascii_case(name) || field.also.iter().any(|other| other == name)
         })
@@ -144,7 +144,7 @@ impl Schema {
         field == name
             || self
                 .meant_by(name)
-                .is_some_and(|meant| meant.name == *field)
+                .is_some_and(|aliased| aliased.name == *field)
     }
 
     /// The type of a field.
@@ -152,50 +152,52 @@ impl Schema {
     pub fn type_of(&self, name: &FieldName) -> Option<Type> {
         self.field(name).map(|field| field.value_type)
     }
+
+    /// Whether the schema marks this field as sensitive, or its record as another person's.
+    fn marks_sensitive(&self, id: &str, field: &FieldName) -> bool {
+        let is_about_another = self.delicate_except.as_ref().is_some_and(|own| own != id);
+        let base = field.as_str().split('.').next().unwrap_or_default();
+        let base = unnumbered(base).unwrap_or(base);
+        is_about_another || self.delicate.iter().any(|marked| marked == base)
+    }
 }
 
-/// Whether a field is about health, an identity or account number, a place where somebody was, or
-/// another person. `id` may be `*`.
+/// Whether a field is sensitive: about health, an identity or account number, a place where
+/// somebody was, or another person. `id` may be `*`.
 ///
-/// A delicate field needs its own consent, is never preselected, and is named in no notification.
+/// A sensitive field needs its own consent, is never preselected, and is named in no notification.
 #[must_use]
 pub fn is_delicate(kind: &Kind, id: &str, field: &FieldName) -> bool {
+    let is_marked = Schema::of(kind).is_some_and(|schema| schema.marks_sensitive(id, field));
+    is_marked || has_sensitive_word(kind, id, field)
+}
+
+/// Whether a path contains one of the words in `schemas/delicate.toml` as a whole word.
+fn has_sensitive_word(kind: &Kind, id: &str, field: &FieldName) -> bool {
     #[derive(Deserialize)]
-    struct Delicate {
+    struct WordList {
         words: Vec<String>,
     }
     static WORDS: LazyLock<Vec<String>> = LazyLock::new(|| {
-        let file: Delicate = toml::from_str(include_str!("../../schemas/delicate.toml"))
+        let file: WordList = toml::from_str(include_str!("../../schemas/delicate.toml"))
             .expect("a test reads this file");
         file.words.iter().map(|word| format!("_{word}_")).collect()
     });
-    let base = field.as_str().split('.').next().unwrap_or_default();
 
-    let is_marked = Schema::of(kind).is_some_and(|schema| {
-        schema.delicate_except.as_ref().is_some_and(|own| own != id)
-            || schema
-                .delicate
-                .iter()
-                .any(|marked| marked == unnumbered(base).unwrap_or(base))
-    });
     let names = format!("_{kind}_{id}_{field}_")
         .to_lowercase()
         .replace(['-', '.'], "_");
-    is_marked || WORDS.iter().any(|word| names.contains(word))
+    WORDS.iter().any(|word| names.contains(word))
 }
 
 impl Selector {
-    /// Whether it names something delicate ([`is_delicate`]).
+    /// Whether it selects something sensitive ([`is_delicate`]).
     #[must_use]
     pub fn is_delicate(&self) -> bool {
         match self {
-            Self::Field(path)
-                if ComputedAnswer::at(path).is_some_and(ComputedAnswer::is_delicate) =>
-            {
-                true
-            }
             Self::Field(path) => {
-                is_delicate(&path.record.kind, path.record.id.as_str(), &path.field)
+                ComputedAnswer::at(path).is_some_and(ComputedAnswer::is_delicate)
+                    || is_delicate(&path.record.kind, path.record.id.as_str(), &path.field)
             }
             Self::Column { kind, field } => is_delicate(kind, "*", field),
         }
@@ -224,9 +226,9 @@ impl Kind {
 /// Strips a number from 2 upwards, so `email_2` gives `email`. Returns `None` if the name has none.
 pub(crate) fn unnumbered(name: &str) -> Option<&str> {
     let (base, number) = name.rsplit_once('_')?;
-    let counts =
-        !number.starts_with('0') && number != "1" && number.bytes().all(|b| b.is_ascii_digit());
-    (counts && !number.is_empty()).then_some(base)
+    let is_number = !number.is_empty() && number.bytes().all(|b| b.is_ascii_digit());
+    let is_two_or_more = is_number && !number.starts_with('0') && number != "1";
+    is_two_or_more.then_some(base)
 }
 
 #[cfg(test)]

@@ -3,12 +3,14 @@
 /// The name closest to the typed one, if any is close enough. Swapping two neighbouring letters is
 /// one edit.
 pub(crate) fn nearest<'a>(typed: &str, names: impl Iterator<Item = &'a str>) -> Option<String> {
-    let plain = typed.to_lowercase();
+    let typed = typed.to_lowercase();
+    let edits_max = 2.max(typed.len() / 3);
+    // Replacing every letter would match any name.
+    let letter_count = typed.chars().count().max(1);
+
     names
-        .map(|name| (strsim::osa_distance(&name.to_lowercase(), &plain), name))
-        .filter(|(distance, _)| {
-            *distance <= 2.max(plain.len() / 3) && *distance < plain.chars().count().max(1)
-        })
+        .map(|name| (strsim::osa_distance(&name.to_lowercase(), &typed), name))
+        .filter(|(distance, _)| *distance <= edits_max && *distance < letter_count)
         .min()
         .map(|(_, name)| name.to_owned())
 }

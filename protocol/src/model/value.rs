@@ -31,14 +31,23 @@ use crate::model::{
 )]
 #[strum(serialize_all = "snake_case")]
 pub enum Type {
+    /// Unicode text.
     Text,
+    /// A signed integer of 128 bits.
     Integer,
+    /// An exact [`Decimal`].
     Decimal,
+    /// True or false.
     Boolean,
+    /// A calendar [`Date`].
     Date,
+    /// A [`Moment`] in time.
     Instant,
+    /// Raw bytes, such as a file.
     Bytes,
+    /// A list of scalars.
     List,
+    /// Scalars by name.
     Map,
 }
 
@@ -67,10 +76,18 @@ impl fmt::Display for Type {
 pub enum ValueError {
     /// The text does not read as this type.
     #[error("\"{text}\" is not a {expected}")]
-    NotA { expected: Type, text: String },
+    NotA {
+        /// The type that it should have.
+        expected: Type,
+        /// The first 60 characters of the text.
+        text: String,
+    },
     /// Larger than 256 KiB.
     #[error("the value has {bytes} bytes; {VALUE_MAX_BYTES} are the most")]
-    TooLarge { bytes: usize },
+    TooLarge {
+        /// The size of the encoded value.
+        bytes: usize,
+    },
     /// A list or map that holds lists or maps, too many of them, or names out of order.
     #[error(
         "lists and maps hold up to {ITEMS_PER_VALUE_MAX} single values, a map in order of name"
@@ -102,16 +119,16 @@ impl Decimal {
     /// Parses a number such as `-12.50`. Commas, exponents and spaces are refused.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
-        let (negative, digits) = match text.as_bytes().first()? {
+        let (is_negative, digits) = match text.as_bytes().first()? {
             b'-' => (true, &text[1..]),
             b'+' => (false, &text[1..]),
             _ => (false, text),
         };
         let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
-        let shaped = !whole.is_empty()
+        let is_well_formed = !whole.is_empty()
             && digits.bytes().all(|b| b.is_ascii_digit() || b == b'.')
             && !digits.ends_with('.');
-        if !shaped {
+        if !is_well_formed {
             return None;
         }
 
@@ -120,10 +137,8 @@ impl Decimal {
             .ok()
             .filter(|scale| *scale <= Self::SCALE_MAX)?;
         let magnitude: i128 = format!("{whole}{fraction}").parse().ok()?;
-        Some(Self::new(
-            if negative { -magnitude } else { magnitude },
-            scale,
-        ))
+        let coefficient = if is_negative { -magnitude } else { magnitude };
+        Some(Self::new(coefficient, scale))
     }
 
     /// Whether it is below zero.
@@ -158,10 +173,8 @@ impl Decimal {
                 .checked_pow(u32::from(scale - decimal.scale))
                 .and_then(|factor| decimal.coefficient.checked_mul(factor))
         };
-        Some(Self::new(
-            at_scale(self)?.checked_add(at_scale(other)?)?,
-            scale,
-        ))
+        let sum = at_scale(self)?.checked_add(at_scale(other)?)?;
+        Some(Self::new(sum, scale))
     }
 
     fn is_canonical(self) -> bool {
@@ -201,24 +214,14 @@ impl Date {
     /// Reads `2026-11-24`.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
-        let shaped = text.len() == 10
-            && text.bytes().enumerate().all(|(i, b)| {
-                if i == 4 || i == 7 {
-                    b == b'-'
-                } else {
-                    b.is_ascii_digit()
-                }
-            });
-
-        if !shaped {
+        if !has_digit_pattern(text, "0000-00-00") {
             return None;
         }
 
-        Self::new(
-            text[..4].parse().ok()?,
-            text[5..7].parse().ok()?,
-            text[8..].parse().ok()?,
-        )
+        let year = text[..4].parse().ok()?;
+        let month = text[5..7].parse().ok()?;
+        let day = text[8..].parse().ok()?;
+        Self::new(year, month, day)
     }
 
     fn exists(self) -> bool {
@@ -227,6 +230,18 @@ impl Date {
             && self.day >= 1
             && self.day <= days_in_month(self.year, self.month)
     }
+}
+
+/// Whether a text looks like `pattern`, in which each `0` stands for any ASCII digit.
+fn has_digit_pattern(text: &str, pattern: &str) -> bool {
+    text.len() == pattern.len()
+        && text
+            .bytes()
+            .zip(pattern.bytes())
+            .all(|(byte, expected)| match expected {
+                b'0' => byte.is_ascii_digit(),
+                _ => byte == expected,
+            })
 }
 
 fn days_in_month(year: i16, month: u8) -> u8 {
@@ -271,86 +286,91 @@ impl Moment {
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let date = Date::parse(text.get(..10)?)?;
-        let rest = text.get(10..)?;
-        let rest = rest.strip_prefix(['T', 't', ' '])?;
-        let clock = rest.get(..8)?;
-        let shaped = clock.bytes().enumerate().all(|(i, b)| {
-            if i == 2 || i == 5 {
-                b == b':'
-            } else {
-                b.is_ascii_digit()
-            }
-        });
-        if !shaped {
-            return None;
-        }
+        let time = text.get(10..)?.strip_prefix(['T', 't', ' '])?;
+        let (clock, rest) = time.split_at_checked(8)?;
+        let seconds_of_day = parse_clock_seconds(clock)?;
+        let (micros, zone) = split_fraction_micros(rest)?;
+        let offset_minutes = parse_offset_minutes(zone)?;
 
-        let hour: i64 = clock[..2].parse().ok()?;
-        let minute: i64 = clock[3..5].parse().ok()?;
-        let second: i64 = clock[6..].parse().ok()?;
-        if hour > 23 || minute > 59 || second > 59 {
-            return None;
-        }
-
-        let mut zone = rest.get(8..)?;
-        let mut micros = 0i64;
-        if let Some(fraction) = zone.strip_prefix('.') {
-            let digits = fraction.bytes().take_while(u8::is_ascii_digit).count();
-            if digits == 0 || digits > 9 {
-                return None;
-            }
-            let shown = &fraction[..digits.min(6)];
-            micros = format!("{shown:0<6}").parse().ok()?;
-            zone = &fraction[digits..];
-        }
-
-        let offset_minutes = match zone.as_bytes() {
-            b"Z" | b"z" => 0,
-            [sign @ (b'+' | b'-'), rest @ ..]
-                if rest.len() == 5
-                    && rest.iter().enumerate().all(|(i, b)| {
-                        if i == 2 {
-                            *b == b':'
-                        } else {
-                            b.is_ascii_digit()
-                        }
-                    }) =>
-            {
-                let zone = &zone[1..];
-                let hours: i64 = zone[..2].parse().ok()?;
-                let minutes: i64 = zone[3..].parse().ok()?;
-                if hours > 23 || minutes > 59 {
-                    return None;
-                }
-                (hours * 60 + minutes) * if *sign == b'-' { -1 } else { 1 }
-            }
-            _ => return None,
-        };
-
-        let seconds = days_since_1970(date) * 86_400 + hour * 3600 + minute * 60 + second
-            - offset_minutes * 60;
+        let seconds = days_since_1970(date) * 86_400 + seconds_of_day - offset_minutes * 60;
         Self::from_micros(seconds * 1_000_000 + micros)
     }
 }
 
+/// Parses `HH:MM:SS` into seconds since midnight.
+fn parse_clock_seconds(clock: &str) -> Option<i64> {
+    if !has_digit_pattern(clock, "00:00:00") {
+        return None;
+    }
+
+    let hour: i64 = clock[..2].parse().ok()?;
+    let minute: i64 = clock[3..5].parse().ok()?;
+    let second: i64 = clock[6..].parse().ok()?;
+    if hour > 23 || minute > 59 || second > 59 {
+        return None;
+    }
+    Some(hour * 3600 + minute * 60 + second)
+}
+
+/// Splits off an optional fraction of a second, such as `.25`. Returns it in microseconds, and the
+/// rest of the text.
+fn split_fraction_micros(text: &str) -> Option<(i64, &str)> {
+    let Some(fraction) = text.strip_prefix('.') else {
+        return Some((0, text));
+    };
+    let digit_count = fraction.bytes().take_while(u8::is_ascii_digit).count();
+    if digit_count == 0 || digit_count > 9 {
+        return None;
+    }
+
+    let significant = &fraction[..digit_count.min(6)];
+    let micros = format!("{significant:0<6}").parse().ok()?;
+    Some((micros, &fraction[digit_count..]))
+}
+
+/// Parses `Z`, `+HH:MM` or `-HH:MM` into minutes east of UTC.
+fn parse_offset_minutes(zone: &str) -> Option<i64> {
+    let (sign, offset) = match zone.split_at_checked(1)? {
+        ("Z" | "z", "") => return Some(0),
+        ("+", offset) => (1, offset),
+        ("-", offset) => (-1, offset),
+        _ => return None,
+    };
+    if !has_digit_pattern(offset, "00:00") {
+        return None;
+    }
+
+    let hours: i64 = offset[..2].parse().ok()?;
+    let minutes: i64 = offset[3..].parse().ok()?;
+    if hours > 23 || minutes > 59 {
+        return None;
+    }
+    Some(sign * (hours * 60 + minutes))
+}
+
+/// A day in the year 9001, counted from 1970. Later days are clamped to it, so that years keep four
+/// digits.
+const LAST_DAY: u64 = 2_568_100;
+
 /// The same date `months` later, or that month's last day. Days count from 1970, and are capped in
 /// the year 9001.
 pub(crate) fn months_later(day: u64, months: u8) -> u64 {
-    let date = civil_from_days(day.min(2_568_100).cast_signed());
-    let count = i16::from(date.month) - 1 + i16::from(months);
-    let year = date.year + count / 12;
-    let month = u8::try_from(count % 12 + 1).expect("a month");
-    days_since_1970(Date {
+    let date = civil_from_days(day.min(LAST_DAY).cast_signed());
+    let months_from_january = i16::from(date.month) - 1 + i16::from(months);
+    let year = date.year + months_from_january / 12;
+    let month = u8::try_from(months_from_january % 12 + 1).expect("a month");
+
+    let later = Date {
         year,
         month,
         day: date.day.min(days_in_month(year, month)),
-    })
-    .unsigned_abs()
+    };
+    days_since_1970(later).unsigned_abs()
 }
 
 /// The number of the calendar month that a day lies in.
 pub(crate) fn month_of(day: u64) -> i32 {
-    let date = civil_from_days(day.min(2_568_100).cast_signed());
+    let date = civil_from_days(day.min(LAST_DAY).cast_signed());
     i32::from(date.year) * 12 + i32::from(date.month)
 }
 
@@ -365,6 +385,7 @@ fn days_since_1970(date: Date) -> i64 {
     era * 146_097 + year_of_era * 365 + year_of_era / 4 - year_of_era / 100 + day_of_year - 719_468
 }
 
+/// The inverse of [`days_since_1970`], by Howard Hinnant's algorithm.
 fn civil_from_days(days: i64) -> Date {
     let days = days + 719_468;
     let era = days.div_euclid(146_097);
@@ -372,12 +393,12 @@ fn civil_from_days(days: i64) -> Date {
     let year_of_era =
         (day_of_era - day_of_era / 1_460 + day_of_era / 36_524 - day_of_era / 146_096) / 365;
     let day_of_year = day_of_era - (365 * year_of_era + year_of_era / 4 - year_of_era / 100);
-    let shifted = (5 * day_of_year + 2) / 153;
-    let day = day_of_year - (153 * shifted + 2) / 5 + 1;
-    let month = if shifted < 10 {
-        shifted + 3
+    let month_from_march = (5 * day_of_year + 2) / 153;
+    let day = day_of_year - (153 * month_from_march + 2) / 5 + 1;
+    let month = if month_from_march < 10 {
+        month_from_march + 3
     } else {
-        shifted - 9
+        month_from_march - 9
     };
     let year = year_of_era + era * 400 + i64::from(month <= 2);
     Date {
@@ -391,14 +412,14 @@ impl fmt::Display for Moment {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let seconds = self.0.div_euclid(1_000_000);
         let micros = self.0.rem_euclid(1_000_000);
-        let clock = seconds.rem_euclid(86_400);
+        let seconds_of_day = seconds.rem_euclid(86_400);
         write!(
             f,
             "{}T{:02}:{:02}:{:02}",
             civil_from_days(seconds.div_euclid(86_400)),
-            clock / 3600,
-            clock / 60 % 60,
-            clock % 60
+            seconds_of_day / 3600,
+            seconds_of_day / 60 % 60,
+            seconds_of_day % 60
         )?;
 
         if micros != 0 {
@@ -412,20 +433,30 @@ impl fmt::Display for Moment {
 /// One value that is not a list or a map.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Scalar {
+    /// Unicode text.
     Text(String),
+    /// A signed integer.
     Integer(i128),
+    /// An exact decimal number.
     Decimal(Decimal),
+    /// True or false.
     Boolean(bool),
+    /// A calendar day.
     Date(Date),
+    /// A moment in time.
     Instant(Moment),
+    /// Raw bytes, such as a file.
     Bytes(#[serde(with = "serde_bytes")] Vec<u8>),
 }
 
 /// What a field holds.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Value {
+    /// A single value.
     Scalar(Scalar),
+    /// Up to [`ITEMS_PER_VALUE_MAX`] scalars.
     List(Vec<Scalar>),
+    /// Up to [`ITEMS_PER_VALUE_MAX`] named scalars, in strictly ascending order of name.
     Map(Vec<(String, Scalar)>),
 }
 
@@ -538,8 +569,11 @@ impl Value {
     }
 
     /// This value, if it is within the limits and in its one canonical form.
+    ///
+    /// # Errors
+    /// [`ValueError::TooLarge`] above [`VALUE_MAX_BYTES`], and otherwise [`ValueError::Shape`].
     pub fn checked(self) -> Result<Self, ValueError> {
-        let fits = match &self {
+        let is_canonical = match &self {
             Self::Scalar(scalar) => scalar.is_canonical(),
             Self::List(items) => {
                 items.len() <= ITEMS_PER_VALUE_MAX && items.iter().all(Scalar::is_canonical)
@@ -549,11 +583,10 @@ impl Value {
                     && pairs.iter().all(|(name, scalar)| {
                         (1..=NAME_MAX_BYTES).contains(&name.len()) && scalar.is_canonical()
                     })
-                    && pairs.windows(2).all(|pair| pair[0].0 < pair[1].0)
+                    && pairs.is_sorted_by(|(name, _), (next_name, _)| name < next_name)
             }
         };
-
-        if !fits {
+        if !is_canonical {
             return Err(ValueError::Shape);
         }
 

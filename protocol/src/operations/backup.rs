@@ -1,7 +1,7 @@
 //! Decides what a backup holds of each row (`docs/PROTOCOL.md` §21).
 //!
 //! A backup allows a restore, a revocation and the use of printed codes, and nothing else. So the
-//! keys of sessions, logs, hints, kept messages and boxes stay out, and so do the values that
+//! keys of sessions, logs, hints, kept messages and mailboxes stay out, and so do the values that
 //! others have lent to us. A restore replaces or fetches all of these anyway.
 
 use std::borrow::Cow;
@@ -45,7 +45,7 @@ pub fn export<'row>(
     let row = Row { vault, key, stored };
 
     // No arm is a wildcard, so that a new table can't get into backups without a decision.
-    let is_kept = match table {
+    let is_included = match table {
         Table::Relationships => return row.changed(Relationship::blank_live_keys, rng),
         Table::OwnLogs => return row.changed(OwnLog::blank_chain, rng),
         Table::TheirLogs => return row.changed(TheirLog::blank_chain, rng),
@@ -149,7 +149,7 @@ pub fn export<'row>(
         | Table::UseTotals
         | Table::LostBoxes => true,
     };
-    Ok(is_kept.then_some(Cow::Borrowed(stored)))
+    Ok(is_included.then_some(Cow::Borrowed(stored)))
 }
 
 struct Row<'a> {
@@ -159,6 +159,7 @@ struct Row<'a> {
 }
 
 impl Row<'_> {
+    /// Opens the row, applies a change that removes its secrets, and seals it again.
     fn changed<'any, T: Coded>(
         &self,
         change: fn(&mut T, &mut dyn CryptoRng),
@@ -167,8 +168,7 @@ impl Row<'_> {
         let mut row: T = unseal(self.vault, self.key, self.stored)?;
         change(&mut row, rng);
         let plain = Zeroizing::new(row.encode());
-        Ok(Some(Cow::Owned(seal_row(
-            self.vault, self.key, &plain, rng,
-        ))))
+        let sealed = seal_row(self.vault, self.key, &plain, rng);
+        Ok(Some(Cow::Owned(sealed)))
     }
 }

@@ -1,4 +1,4 @@
-//! The results of a company's own checks of a customer's age (docs/PROTOCOL.md §10.8).
+//! The results of a company's own checks of a customer's age (`docs/PROTOCOL.md` §10.8).
 //!
 //! A result is a record of the kind `check` that the company wrote about that customer. Nothing
 //! that the customer lends, gives or corrects counts as one.
@@ -26,21 +26,51 @@ use crate::{
     },
 };
 
-/// The kind of the records.
+/// The kind of the records that hold results.
 pub const CHECK: &str = "check";
 /// Most records that one listing reads.
 const READ_MAX: usize = 1_000;
 /// Most results that it returns.
 const LISTED_MAX: usize = 20;
 
-/// One result.
+/// How a customer proved their age.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CheckMethod {
+    /// With a digital wallet.
+    Wallet,
+    /// With an identity document.
+    Document,
+}
+
+impl CheckMethod {
+    fn parse(text: &str) -> Option<Self> {
+        [Self::Wallet, Self::Document]
+            .into_iter()
+            .find(|method| method.as_str() == text)
+    }
+
+    /// The value of the record's field `how`.
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Wallet => "wallet",
+            Self::Document => "document",
+        }
+    }
+}
+
+/// The result of one check of a customer's age.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Check {
+    /// The record that holds it.
     pub record: RecordPath,
+    /// Whether the check showed that the customer is an adult.
     pub over_18: bool,
-    /// `wallet` or `document`.
-    pub how: String,
+    /// How the age was proved.
+    pub how: CheckMethod,
+    /// Who issued the proof, if the record says so.
     pub issuer: Option<String>,
+    /// The day of the check.
     pub on: Date,
     written: Timestamp,
 }
@@ -57,10 +87,8 @@ impl Check {
                 return None;
             };
             match (field.name.as_str(), value) {
-                ("over_18", Scalar::Boolean(is)) => over_18 = Some(*is),
-                ("how", Scalar::Text(word)) if word == "wallet" || word == "document" => {
-                    how = Some(word.clone())
-                }
+                ("over_18", Scalar::Boolean(is_adult)) => over_18 = Some(*is_adult),
+                ("how", Scalar::Text(method)) => how = Some(CheckMethod::parse(method)?),
                 ("issuer", Scalar::Text(name)) if name.len() <= SHORT_TEXT_MAX_BYTES => {
                     issuer = Some(name.clone())
                 }
@@ -81,30 +109,33 @@ impl Check {
     }
 }
 
-/// Refuses what was just written unless it is a whole result, so that no token or signature of a
-/// proof is stored.
+/// Refuses what was just written unless it is exactly a complete result, so that no token or
+/// signature of a proof is stored.
 pub(crate) fn require_whole(tx: &Tx<'_>, record: &RecordPath, items: &[SetItem]) -> StepResult<()> {
     // A new result must not borrow the day or the method of an earlier one.
-    let is_stated = |name: &&str| items.iter().any(|item| item.path.field.as_str() == *name);
-    // A result of a future day would outrank all real ones. Some time zones are a day ahead.
-    let latest = tx.wall().after(Duration::from_secs(86_400)).as_millis();
-    let has_begun = |day: Date| {
-        Moment::parse(&format!("{day}T00:00:00Z"))
-            .is_some_and(|at| i128::from(at.as_micros() / 1_000) <= latest.into())
-    };
-    let is_whole = record::row_of(tx, record)?
-        .as_ref()
-        .and_then(Check::of)
-        .is_some_and(|check| has_begun(check.on));
-    if is_whole && ["over_18", "how", "on"].iter().all(is_stated) {
+    let is_stated = |name: &str| items.iter().any(|item| item.path.field.as_str() == name);
+    let states_all = ["over_18", "how", "on"].into_iter().all(is_stated);
+
+    // A result of a future day would outrank all real ones.
+    let check = record::row_of(tx, record)?.as_ref().and_then(Check::of);
+    if states_all && check.is_some_and(|check| has_day_begun(check.on, tx.wall())) {
         Ok(())
     } else {
         Err(Refusal::BadCheck {}.into())
     }
 }
 
-/// Lists the results that a company has about this customer, or that this company gave a person.
-/// The newest is first.
+/// Whether a day has begun anywhere. Some time zones are a day ahead.
+fn has_day_begun(day: Date, now: Timestamp) -> bool {
+    let Some(midnight) = Moment::parse(&format!("{day}T00:00:00Z")) else {
+        return false;
+    };
+    let latest = now.after(Duration::from_secs(86_400));
+    i128::from(midnight.as_micros() / 1_000) <= i128::from(latest.as_millis())
+}
+
+/// Lists the results that a company has about the customer of this name, or that the company of
+/// this name gave a person. It returns the newest 20, newest first.
 #[derive(Debug)]
 pub struct ChecksWith(pub String);
 
@@ -114,29 +145,30 @@ impl Task for ChecksWith {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<Check>> {
         let peer = Relationship::named(tx, &self.0)?;
         let kind = Kind::parse(CHECK).expect("it is a kind");
-        let mut all = if about::is_companys(tx)? {
+        let mut checks = if about::is_companys(tx)? {
             own(tx, &peer, &kind)?
         } else {
             given(tx, &peer, &kind)?
         };
-        all.sort_by_key(|check| Reverse((check.on, check.written)));
-        all.truncate(LISTED_MAX);
-        Ok(all)
+        checks.sort_by_key(|check| Reverse((check.on, check.written)));
+        checks.truncate(LISTED_MAX);
+        Ok(checks)
     }
 }
 
+/// A company's own results about a customer, without any that were given to it.
 fn own(tx: &Tx<'_>, customer: &Relationship, kind: &Kind) -> StoreResult<Vec<Check>> {
     let kind = tx.kind_tag(kind);
-    let mut all = Vec::new();
+    let mut checks = Vec::new();
     for (key, _) in tx.scan_raw(&Key::kind_among(Some(customer.id), kind), None, READ_MAX)? {
-        let row: Option<RecordRow> = tx.packed(&Key::record(kind, key.sixteen(24)))?;
-        all.extend(
-            row.as_ref()
-                .and_then(Check::of)
-                .filter(|check| !gift::is_given(&check.record)),
-        );
+        let row: Option<RecordRow> = tx.packed(&Key::record(kind, key.indexed_record_tag()))?;
+        if let Some(check) = row.as_ref().and_then(Check::of)
+            && !gift::is_given(&check.record)
+        {
+            checks.push(check);
+        }
     }
-    Ok(all)
+    Ok(checks)
 }
 
 /// The person's copies, without those that they changed or that the company says it has erased
@@ -146,27 +178,30 @@ fn given(tx: &Tx<'_>, company: &Relationship, kind: &Kind) -> StepResult<Vec<Che
         let mut done = request.outcome.iter().flat_map(|outcome| &outcome.done);
         request.body.right == Right::Erase && done.any(|tally| tally.kind == *kind && !tally.lent)
     };
-    let erased = Request::with(tx, company.id)?
+    let erased_at = Request::with(tx, company.id)?
         .into_iter()
         .filter(has_erased)
-        .filter_map(|one| Some(one.end?.at))
+        .filter_map(|request| Some(request.end?.at))
         .max();
-    let mut all = Vec::new();
 
+    let mut checks = Vec::new();
     for row in record::chunk(tx, kind, None, READ_MAX)? {
-        let Some(check) = Check::of(&row).filter(|check| Some(check.written) > erased) else {
+        let Some(check) = Check::of(&row) else {
             continue;
         };
-
-        let mut is_theirs = true;
-        for field in &row.fields {
-            is_theirs &= gift::acceptance::of_field(tx, &check.record, &field.name, &field.source)?
-                .0
-                == Some(company.id);
+        if erased_at.is_some_and(|at| check.written <= at) {
+            continue;
         }
-        if is_theirs {
-            all.push(check);
+
+        let mut is_from_company = true;
+        for field in &row.fields {
+            let (giver, _) =
+                gift::acceptance::of_field(tx, &check.record, &field.name, &field.source)?;
+            is_from_company &= giver == Some(company.id);
+        }
+        if is_from_company {
+            checks.push(check);
         }
     }
-    Ok(all)
+    Ok(checks)
 }

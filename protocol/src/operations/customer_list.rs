@@ -46,13 +46,13 @@ fn with_number(tx: &Tx<'_>, number: &str) -> StoreResult<Option<Relationship>> {
 
 /// The customer who has the number that a record carries.
 fn numbered(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Option<Relationship>> {
-    let number = record::present(tx, &record.field(FieldName::known(NUMBER)))?;
-    number.map_or(Ok(None), |number| {
-        with_number(tx, &number.value.to_string())
-    })
+    match record::present(tx, &record.field(FieldName::known(NUMBER)))? {
+        Some(number) => with_number(tx, &number.value.to_string()),
+        None => Ok(None),
+    }
 }
 
-/// Makes records that are about nobody be about one customer. Refuses one that is missing or about
+/// Links records that are about nobody to one customer. Refuses a record that is missing or about
 /// somebody else.
 pub(crate) fn link(
     tx: &mut Tx<'_>,
@@ -60,8 +60,10 @@ pub(crate) fn link(
     person: RelationshipId,
 ) -> StepResult<()> {
     for record in records {
+        // This refuses a record that does not exist.
         record::one(tx, record)?;
-        if ![Whose::Nobody, Whose::Peer(person)].contains(&about::whose(tx, record)?) {
+        let subject = about::whose(tx, record)?;
+        if subject != Whose::Nobody && subject != Whose::Peer(person) {
             let about = about::named(tx, record)?.unwrap_or_default();
             return Err(Refusal::AboutTaken {
                 record: record.to_string(),
@@ -72,25 +74,25 @@ pub(crate) fn link(
         }
     }
 
-    let links = Vec::from_iter(
-        records
-            .iter()
-            .map(|record| (record.clone(), Whose::Peer(person))),
-    );
+    let links: Vec<_> = records
+        .iter()
+        .map(|record| (record.clone(), Whose::Peer(person)))
+        .collect();
     apply(tx, &links)
 }
 
+/// Stores whom each record is about, and notes the grants to which that makes changes due.
 fn apply(tx: &mut Tx<'_>, links: &[(RecordPath, Whose)]) -> StepResult<()> {
     let marked = reassign::records(tx, links, &[])?;
     tx.marked.extend(marked);
     Ok(())
 }
 
-/// Up to `most` of the records about one customer whose index entries lie below this key.
-pub(crate) fn rows_among(tx: &Tx<'_>, among: &Key, most: usize) -> StoreResult<Vec<RecordRow>> {
+/// Loads up to `limit` of the records about one customer, whose index entries have this prefix.
+pub(crate) fn rows_among(tx: &Tx<'_>, prefix: &Key, limit: usize) -> StoreResult<Vec<RecordRow>> {
     let mut rows = Vec::new();
-    for (key, _) in tx.scan_raw(among, None, most)? {
-        let row = tx.packed(&Key::record(key.number(16).to_be_bytes(), key.sixteen(24)))?;
+    for (key, _) in tx.scan_raw(prefix, None, limit)? {
+        let row = tx.packed(&key.indexed_record_key())?;
         rows.push(row.ok_or_else(|| StoreFault::damaged("a record about somebody is missing"))?);
     }
     Ok(rows)
@@ -99,7 +101,9 @@ pub(crate) fn rows_among(tx: &Tx<'_>, among: &Key, most: usize) -> StoreResult<V
 /// A label that can serve as a customer's number, with its new value.
 #[derive(Debug)]
 pub enum Label {
+    /// The customer's account, such as a login. `None` removes it.
     Account(Option<String>),
+    /// The customer number. `None` removes it.
     Customer(Option<String>),
 }
 
@@ -111,7 +115,9 @@ pub enum Label {
 /// has left.
 #[derive(Debug)]
 pub struct Renumber {
+    /// The customer's name or id.
     pub peer: String,
+    /// The label to change.
     pub label: Label,
 }
 
@@ -120,7 +126,7 @@ impl Task for Renumber {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let Relationship { id, state, .. } = Relationship::named(tx, &self.peer)?;
-        let before = Chosen::of(tx, id)?.number();
+        let old_number = Chosen::of(tx, id)?.number();
         let peer = id.long();
         let (Label::Account(typed) | Label::Customer(typed)) = &self.label;
         let typed = typed.as_deref().map(normalised);
@@ -129,24 +135,25 @@ impl Task for Renumber {
             Label::Customer(customer) => SetCustomer { peer, customer }.run(tx)?,
         };
 
-        let now = Chosen::of(tx, id)?;
-        if before != now.clone().number() {
+        let labels = Chosen::of(tx, id)?;
+        if old_number != labels.clone().number() {
             audit::note_deed(tx, id, Deed::Numbered);
         }
 
-        let is_lost = state != PeerState::Closed && before != now.account && before != now.customer;
-        if let Some(lost) = before.as_deref()
-            && is_lost
-        {
+        let has_lost_number = state != PeerState::Closed
+            && old_number != labels.account
+            && old_number != labels.customer;
+        if has_lost_number && let Some(lost) = &old_number {
             unlink(tx, id, lost)?;
         }
 
-        let number = now.number();
-        let is_named = number != before || number == typed;
-        Ok((id, if is_named { number } else { None }))
+        let number = labels.number();
+        let should_link = number != old_number || number == typed;
+        Ok((id, if should_link { number } else { None }))
     }
 }
 
+/// Unlinks a customer's records that carry this number, except those that were given to them.
 fn unlink(tx: &mut Tx<'_>, person: RelationshipId, number: &str) -> StepResult<()> {
     let mut links = Vec::new();
     for row in rows_among(tx, &Key::all_among(person), usize::MAX)? {
@@ -176,18 +183,20 @@ impl Task for WithNumbers {
     }
 }
 
-/// How one record stands to the customers.
+/// Whether and how a record is linked to a customer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Standing {
     /// It is about this customer, who has this petname.
     Linked(RelationshipId, String),
     /// It is about nobody, and carries the number of this customer.
     Offered(RelationshipId, String),
+    /// It is about nobody, and no single customer has its number.
     Unlinked,
+    /// It is about all customers.
     Everybody,
 }
 
-/// Tells how each of these records stands. A person's home refuses.
+/// Returns the [`Standing`] of each of these records. A person's home refuses.
 #[derive(Debug)]
 pub struct Standings(pub Vec<RecordPath>);
 
@@ -196,25 +205,30 @@ impl Task for Standings {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         Head::of(tx)?;
-        let standing = |record| {
-            Ok(match about::whose(tx, record)? {
-                Whose::Peer(id) => Standing::Linked(id, Relationship::load(tx, id)?.petname),
-                Whose::Everybody => Standing::Everybody,
-                Whose::Ours | Whose::Nobody => numbered(tx, record)?
-                    .map_or(Standing::Unlinked, |peer| {
-                        Standing::Offered(peer.id, peer.petname)
-                    }),
-            })
-        };
-        self.0.iter().map(standing).collect()
+        self.0
+            .iter()
+            .map(|record| link_status(tx, record))
+            .collect()
     }
+}
+
+fn link_status(tx: &Tx<'_>, record: &RecordPath) -> StepResult<Standing> {
+    Ok(match about::whose(tx, record)? {
+        Whose::Peer(id) => Standing::Linked(id, Relationship::load(tx, id)?.petname),
+        Whose::Everybody => Standing::Everybody,
+        Whose::Ours | Whose::Nobody => match numbered(tx, record)? {
+            Some(peer) => Standing::Offered(peer.id, peer.petname),
+            None => Standing::Unlinked,
+        },
+    })
 }
 
 /// Links one record that is about nobody to a customer.
 #[derive(Debug)]
 pub struct Link {
+    /// The record to link.
     pub record: RecordPath,
-    /// A word that the company chose for the customer, or their id.
+    /// A label that the company chose for the customer, or their id.
     pub customer: String,
 }
 
@@ -243,8 +257,10 @@ impl Task for LinkByNumber {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<u64> {
         let mut links = Vec::new();
         for record in self.0 {
-            if about::whose(tx, &record)? == Whose::Nobody {
-                links.extend(numbered(tx, &record)?.map(|peer| (record, Whose::Peer(peer.id))));
+            if about::whose(tx, &record)? == Whose::Nobody
+                && let Some(peer) = numbered(tx, &record)?
+            {
+                links.push((record, Whose::Peer(peer.id)));
             }
         }
         apply(tx, &links)?;

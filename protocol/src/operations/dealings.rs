@@ -1,15 +1,15 @@
-//! Lists what goes on with one peer besides grants. Only that peer's rows are read, however many
-//! others there are.
+//! Lists the asks, requests, proposals and records that concern one peer. Only that peer's rows are
+//! read, however many others there are.
 
 use std::cmp::Reverse;
 
 use crate::{
     exchanges::rights::{self, Request},
-    model::{id::RelationshipId, path::Kind},
+    model::{audit::Deed, id::RelationshipId, path::Kind},
     operations::customer_list::{NUMBER, rows_among},
     peer::{case::Case, chosen::Chosen, relationship::Relationship},
     record::{self, RecordRow},
-    sharing::{ask::Ask, systems::System, terms},
+    sharing::{ask::Ask, audit, systems::System, terms},
     step::{
         command::{AskView, FieldView, Page},
         store::StoreResult,
@@ -23,15 +23,18 @@ use crate::{
 const LISTED_MAX: usize = 50;
 /// Most records that are shown with their values.
 const RECORDS_SHOWN: usize = 20;
-/// Most records about one customer that are looked at.
+/// Most records about one customer that are read and counted.
 pub const RECORDS_COUNTED: usize = 1_000;
 
-/// What goes on with one peer. Each list has at most 50 items: the open ones first, and then the
-/// newest.
+/// All that concerns one peer besides grants. Each list has at most 50 items: the open ones first,
+/// and then the newest.
 #[derive(Debug)]
 pub struct Dealings {
+    /// The asks in both directions.
     pub asks: Vec<AskView>,
+    /// The rights requests in both directions.
     pub requests: Vec<rights::View>,
+    /// The proposals of terms. Those that wait for our answer come first.
     pub proposals: Vec<terms::View>,
     /// The fields of each of the 20 records about this customer that changed last, among those that
     /// were counted.
@@ -56,54 +59,71 @@ impl Task for DealingsWith {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Dealings> {
         let peer = Relationship::named(tx, &self.0)?;
-        crate::sharing::audit::note_deed(tx, peer.id, crate::model::audit::Deed::Opened);
-        let mut asks = Ask::with(tx, peer.id)?;
-        asks.sort_by_key(|ask| (ask.is_over(), Reverse(ask.at)));
-        let asks = asks
-            .into_iter()
-            .take(LISTED_MAX)
-            .map(|ask| ask.shown_in(peer.state).view(&peer.petname))
-            .collect();
-        let mut requests = Request::with(tx, peer.id)?;
-        requests.sort_by_key(|request| (request.is_over(), Reverse(request.body.asked)));
-        requests.truncate(LISTED_MAX);
-        let requests = requests
-            .into_iter()
-            .map(|request| rights::view(tx, request))
-            .collect::<Result<_, _>>()?;
+        audit::note_deed(tx, peer.id, Deed::Opened);
 
-        let mut proposals = terms::List {
-            peer: Some(self.0),
-            state: None,
-            page: Page::ALL,
-        }
-        .run(tx)?
-        .items;
-        proposals.reverse();
-        proposals.sort_by_key(|view| !view.proposal.is_our_turn());
-        proposals.truncate(LISTED_MAX);
+        let asks = list_asks(tx, &peer)?;
+        let requests = list_requests(tx, peer.id)?;
+        let proposals = list_proposals(tx, self.0)?;
         let rows = rows_about(tx, peer.id)?;
-        let records = rows
-            .iter()
-            .take(RECORDS_SHOWN)
-            .map(|row| record::fields(tx, &row.path()));
-        let number = Chosen::of(tx, peer.id)?.customer;
-        let holders = number
-            .map(|number| Chosen::holders(tx, &number))
-            .transpose()?
-            .unwrap_or_default();
+        let mut records = Vec::new();
+        for row in rows.iter().take(RECORDS_SHOWN) {
+            records.push(record::fields(tx, &row.path())?);
+        }
 
         Ok(Dealings {
             asks,
             requests,
             proposals,
-            records: records.collect::<Result<_, _>>()?,
+            records,
             contact: contact(tx, peer.id)?,
             record_count: rows.len() as u64,
             waits_for: waits_for(tx, peer.id)?,
-            sharing_number: holders.iter().filter(|holder| **holder != peer.id).count() as u64,
+            sharing_number: count_sharing_number(tx, peer.id)?,
         })
     }
+}
+
+fn list_asks(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<AskView>> {
+    let mut asks = Ask::with(tx, peer.id)?;
+    asks.sort_by_key(|ask| (ask.is_over(), Reverse(ask.at)));
+    asks.truncate(LISTED_MAX);
+    Ok(asks
+        .into_iter()
+        .map(|ask| ask.shown_in(peer.state).view(&peer.petname))
+        .collect())
+}
+
+fn list_requests(tx: &Tx<'_>, peer: RelationshipId) -> StepResult<Vec<rights::View>> {
+    let mut requests = Request::with(tx, peer)?;
+    requests.sort_by_key(|request| (request.is_over(), Reverse(request.body.asked)));
+
+    let mut views = Vec::new();
+    for request in requests.into_iter().take(LISTED_MAX) {
+        views.push(rights::view(tx, request)?);
+    }
+    Ok(views)
+}
+
+fn list_proposals(tx: &mut Tx<'_>, peer: String) -> StepResult<Vec<terms::View>> {
+    let list = terms::List {
+        peer: Some(peer),
+        state: None,
+        page: Page::ALL,
+    };
+    let mut proposals = list.run(tx)?.items;
+    proposals.reverse();
+    proposals.sort_by_key(|view| !view.proposal.is_our_turn());
+    proposals.truncate(LISTED_MAX);
+    Ok(proposals)
+}
+
+/// Counts the other customers who have this one's customer number as a label.
+fn count_sharing_number(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<u64> {
+    let Some(number) = Chosen::of(tx, peer)?.customer else {
+        return Ok(0);
+    };
+    let holders = Chosen::holders(tx, &number)?;
+    Ok(holders.iter().filter(|holder| **holder != peer).count() as u64)
 }
 
 /// The records about a customer, the last changed first.
@@ -113,17 +133,20 @@ fn rows_about(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<RecordRow>> 
     Ok(rows)
 }
 
-/// Of several contacts about one customer, the first that carries a customer number stands for
-/// them.
+/// The fields of the contact record about a customer. Of several, the first that carries a customer
+/// number is chosen.
 fn contact(tx: &Tx<'_>, peer: RelationshipId) -> StepResult<Vec<FieldView>> {
     let kind = tx.kind_tag(&Kind::parse("contact").expect("it is a kind"));
     let rows = rows_among(tx, &Key::kind_among(Some(peer), kind), RECORDS_COUNTED)?;
     let lacks_number =
         |row: &RecordRow| row.fields.iter().all(|field| field.name.as_str() != NUMBER);
-    let first = rows.iter().min_by_key(|row| (lacks_number(row), &row.id));
-    first.map_or(Ok(Vec::new()), |row| record::fields(tx, &row.path()))
+    match rows.iter().min_by_key(|row| (lacks_number(row), &row.id)) {
+        Some(row) => record::fields(tx, &row.path()),
+        None => Ok(Vec::new()),
+    }
 }
 
+/// The names of the systems that have yet to confirm a purge of this customer's data.
 fn waits_for(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<String>> {
     let mut names = Vec::new();
     if tx.has_any(&Key::held_purges_of(peer))? {

@@ -1,6 +1,6 @@
-//! Carries out a rights request on a company's node (docs/PROTOCOL.md §15.2).
+//! Carries out a rights request on a company's node (`docs/PROTOCOL.md` §15.2).
 //!
-//! The node hands over, erases or corrects the data, and signs what it did in the same step.
+//! The node discloses, erases or corrects the data, and signs what it did in the same step.
 
 pub mod clues;
 mod holdings;
@@ -44,13 +44,57 @@ pub struct Correction {
     /// The current value. `None` if the correction matches no single field, in which case nothing
     /// is written.
     pub old: Option<Value>,
+    /// The value that the person asks for.
     pub new: Value,
+}
+
+/// Whose data a record is.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Ownership {
+    /// The company's own record about the person.
+    Own,
+    /// A copy of what the person lends.
+    Lent,
+}
+
+/// All that a company holds about the person who made a request.
+struct Inventory {
+    own: Vec<Holding>,
+    /// The records that each system has put in, in the order of [`Plan::systems`].
+    of_systems: Vec<Vec<Holding>>,
+    grants: Vec<(Grant, Vec<Holding>)>,
+    shopping: Vec<(Personal, Holding)>,
+}
+
+impl Inventory {
+    /// Whether a path names a field of any record.
+    fn has_path(&self, path: &str) -> bool {
+        let copies = self.grants.iter().flat_map(|(_, copies)| copies);
+        let shopping = self.shopping.iter().map(|(_, holding)| holding);
+        self.own
+            .iter()
+            .chain(copies)
+            .chain(self.of_systems.iter().flatten())
+            .chain(shopping)
+            .any(|holding| holding.has_path(path))
+    }
+}
+
+/// Which fields an answer acts on.
+#[derive(Clone, Copy)]
+struct Scope<'a> {
+    /// The paths of the request. An empty list means everything.
+    asked: &'a [String],
+    /// The paths that the company leaves as they are.
+    keep: &'a [String],
 }
 
 /// The changes that answering a request makes.
 #[derive(Debug, Default)]
 pub struct Plan {
+    /// What is done and what is kept, as the signed answer counts it.
     pub outcome: Outcome,
+    /// For a rectification: the values to correct.
     pub corrections: Vec<Correction>,
     /// Whether the right is one that the node cannot carry out. Then only the systems have a part.
     pub is_only_words: bool,
@@ -58,8 +102,8 @@ pub struct Plan {
     pub systems: Vec<SystemOutcome>,
     /// The systems that have not.
     pub waiting_for: Vec<String>,
-    /// For an erasure or a correction: those who were handed lent values, and have to be told
-    /// (GDPR, Article 19).
+    /// For an erasure or a correction: those to whom lent values were passed on, and who have to be
+    /// notified (GDPR, Article 19).
     pub recipients: Vec<Recipient>,
     give: Vec<Item>,
     /// Each record with the fields to erase. `None` erases the whole record.
@@ -77,332 +121,300 @@ impl Plan {
         keep: &[String],
     ) -> StepResult<Self> {
         let Parts { given, waiting_for } = Parts::of(tx, request)?;
-        let (systems, theirs): (Vec<_>, Vec<_>) = given.into_iter().unzip();
+        let (systems, of_systems): (Vec<_>, Vec<_>) = given.into_iter().unzip();
         let mut plan = Self {
             systems,
             waiting_for,
             ..Self::default()
         };
-        if matches!(request.body.right, Right::Erase | Right::Rectify) {
-            let held = Grant::with(tx, peer.id)?
-                .into_iter()
-                .filter(|grant| !grant.is_ours());
-            plan.recipients.extend(
-                held.flat_map(|grant| grant.recipients)
-                    .filter(|one| one.passed_at.is_some()),
-            );
+
+        let right = request.body.right;
+        if matches!(right, Right::Erase | Right::Rectify) {
+            plan.recipients = recipients_to_notify(tx, peer)?;
+        }
+        if !right.is_about_records() {
+            plan.is_only_words = true;
+            return Ok(plan);
         }
 
-        if !request.body.right.is_about_records() {
-            return Ok(Self {
-                is_only_words: true,
-                ..plan
-            });
-        }
-
-        let own = holdings::own(tx, peer)?;
-        let loans = holdings::lent(tx, peer)?;
-        let shopping = holdings::shopping(tx, peer)?;
-
+        let inventory = Inventory {
+            own: holdings::own(tx, peer)?,
+            of_systems,
+            grants: holdings::lent(tx, peer)?,
+            shopping: holdings::shopping(tx, peer)?,
+        };
         // A typing mistake must not erase what was to be kept.
-        for path in keep {
-            let all = own
-                .iter()
-                .chain(loans.iter().flat_map(|(_, copies)| copies))
-                .chain(theirs.iter().flatten());
-            let mut all = all.chain(shopping.iter().map(|(_, one)| one));
-            let has = |one: &Holding| {
-                one.names().any(|field| {
-                    names(
-                        path,
-                        one.record.kind.as_str(),
-                        one.record.id.as_str(),
-                        field.as_str(),
-                    )
-                })
-            };
-
-            if !all.any(has) {
-                return Err(Refusal::NothingToKeep {
-                    path: path.clone(),
-                    id: request.shown.to_string(),
-                }
-                .into());
+        if let Some(path) = keep.iter().find(|path| !inventory.has_path(path)) {
+            return Err(Refusal::NothingToKeep {
+                path: path.clone(),
+                id: request.shown.to_string(),
             }
+            .into());
         }
 
-        let paths = request.body.paths.as_slice();
-        match request.body.right {
-            Right::Erase => {
-                // A partial erasure that names nothing to keep erases none of the company's own
-                // records.
-                let all: Vec<String> = own.iter().map(|one| one.record.kind.to_string()).collect();
-                plan.erase_own(
-                    own,
-                    paths,
-                    if step == Step::Partly && keep.is_empty() {
-                        &all
-                    } else {
-                        keep
-                    },
-                );
-
-                loans
-                    .into_iter()
-                    .for_each(|(grant, copies)| plan.erase_loan(grant, &copies, paths, keep));
-                shopping
-                    .into_iter()
-                    .for_each(|(thing, one)| plan.erase_whole(thing, one, paths, keep));
-            }
+        let scope = Scope {
+            asked: &request.body.paths,
+            keep,
+        };
+        match right {
+            Right::Erase => plan.add_erasure(inventory, step, scope),
             Right::Rectify => {
-                let Contents(mut items) = tx
-                    .get(&Slot::Corrections.key(request.key(), 0))?
-                    .unwrap_or_default();
+                let key = Slot::Corrections.key(request.key(), 0);
+                let Contents(mut items) = tx.get(&key)?.unwrap_or_default();
                 // The company decides by the request's paths, so the values that came with it may
                 // not go beyond them.
-                items.retain(|item| paths.iter().any(|path| is_exactly(path, &item.path)));
-                plan.correct(&own, items, keep);
+                items.retain(|item| scope.asked.iter().any(|path| is_exactly(path, &item.path)));
+                plan.correct(&inventory.own, items, keep);
             }
-            right => {
-                let is_access = right == Right::Access;
-                let labels = Labels::of(tx)?;
-                for mut one in own {
-                    if !is_access {
-                        one.drop_conclusions();
-                    }
-                    let Some(mut one) = plan.choose(one, false, paths, keep) else {
-                        continue;
-                    };
-                    if is_access {
-                        one.blank_anothers_criteria(tx)?;
-                        plan.enclose(holdings::former(tx, peer, &one)?);
-                    }
-
-                    one.fields
-                        .push((FieldName::id(), Value::text(one.record.id.as_str())));
-                    labels.enclose(&one.record.kind, &mut one.fields);
-                    let pseudonym = peer.pseudonym(&one.record);
-                    plan.give.extend(one.items(Some(pseudonym)));
-                }
-
-                for (place, records) in theirs.into_iter().enumerate() {
-                    for mut one in records {
-                        if !is_access {
-                            one.drop_conclusions();
-                        }
-                        let Some(one) = plan.choose(one, false, paths, keep) else {
-                            continue;
-                        };
-                        let system = &mut plan.systems[place];
-                        parts::count(&mut system.given, &one.record.kind, 1);
-                        plan.give
-                            .extend(holdings::as_systems(peer, &system.name, one).items(None));
-                    }
-                }
-
-                for (grant, copies) in loans {
-                    for copy in copies {
-                        let Some(copy) = plan.choose(copy, true, paths, keep) else {
-                            continue;
-                        };
-                        plan.give
-                            .extend(holdings::as_copy(peer, &grant, copy).items(None));
-                    }
-                }
-
-                for (_, one) in shopping {
-                    let chosen = plan.choose(one, false, paths, keep);
-                    plan.give
-                        .extend(chosen.into_iter().flat_map(|one| one.items(None)));
-                }
-                if is_access && paths.is_empty() {
-                    plan.enclose(holdings::log(tx, peer)?);
-                }
-            }
+            _ => plan.add_disclosure(tx, peer, right, inventory, scope)?,
         }
         Ok(plan)
     }
 
-    /// Narrows a record to what is asked for and not kept, and counts both.
-    fn choose(
-        &mut self,
-        mut one: Holding,
-        lent: bool,
-        paths: &[String],
-        keep: &[String],
-    ) -> Option<Holding> {
-        let mut asked = if paths.is_empty() {
-            one
-        } else {
-            one.take(paths)
-        };
-        let kept = asked.take(keep);
-        count(
-            &mut self.outcome.kept,
-            &kept.record.kind,
-            lent,
-            kept.names(),
-        );
+    fn add_erasure(&mut self, inventory: Inventory, step: Step, scope: Scope<'_>) {
+        // A partial erasure that names nothing to keep erases none of the company's own records.
+        let own_kinds: Vec<String> = inventory
+            .own
+            .iter()
+            .map(|holding| holding.record.kind.to_string())
+            .collect();
+        let mut own_scope = scope;
+        if step == Step::Partly && scope.keep.is_empty() {
+            own_scope.keep = &own_kinds;
+        }
+        self.erase_own(inventory.own, own_scope);
 
-        count(
-            &mut self.outcome.done,
-            &asked.record.kind,
-            lent,
-            asked.names(),
-        );
-        (!asked.fields.is_empty()).then_some(asked)
-    }
-
-    fn enclose(&mut self, records: Vec<Holding>) {
-        for one in records {
-            count(&mut self.outcome.done, &one.record.kind, false, one.names());
-            self.give.extend(one.items(None));
+        for (grant, copies) in inventory.grants {
+            self.erase_loan(grant, &copies, scope);
+        }
+        for (personal, holding) in inventory.shopping {
+            self.erase_whole(personal, &holding, scope);
         }
     }
 
-    fn erase_own(&mut self, own: Vec<Holding>, paths: &[String], keep: &[String]) {
-        // Checks go all together or not at all. Otherwise a customer could have a later "no"
-        // erased, and keep a "yes".
-        let (checks, own): (Vec<_>, Vec<_>) = own
-            .into_iter()
-            .partition(|one| one.record.kind.as_str() == CHECK);
-        let touches = |paths: &[String]| checks.iter().any(|one| is_touched(one, paths));
-        if paths.is_empty() || touches(paths) {
-            let stays = touches(keep);
-            for one in checks {
-                let list = if stays {
-                    &mut self.outcome.kept
-                } else {
-                    &mut self.outcome.done
-                };
-                count(list, &one.record.kind, false, one.names());
-                if !stays {
-                    self.erase.push((one.record, None));
+    /// Adds the records that answer a request for access or for portability. Only access includes
+    /// the company's conclusions, former values and its log.
+    fn add_disclosure(
+        &mut self,
+        tx: &Tx<'_>,
+        peer: &Relationship,
+        right: Right,
+        mut inventory: Inventory,
+        scope: Scope<'_>,
+    ) -> StepResult<()> {
+        let is_access = right == Right::Access;
+        if !is_access {
+            let of_systems = inventory.of_systems.iter_mut().flatten();
+            for holding in inventory.own.iter_mut().chain(of_systems) {
+                holding.drop_conclusions();
+            }
+        }
+
+        let labels = Labels::of(tx)?;
+        for holding in inventory.own {
+            let Some(mut holding) = self.choose(holding, Ownership::Own, scope) else {
+                continue;
+            };
+            if is_access {
+                holding.blank_anothers_criteria(tx)?;
+                self.enclose(holdings::former(tx, peer, &holding)?);
+            }
+
+            let id = Value::text(holding.record.id.as_str());
+            holding.fields.push((FieldName::id(), id));
+            labels.enclose(&holding.record.kind, &mut holding.fields);
+            let pseudonym = peer.pseudonym(&holding.record);
+            self.give.extend(holding.items(Some(pseudonym)));
+        }
+
+        for (index, records) in inventory.of_systems.into_iter().enumerate() {
+            for holding in records {
+                if let Some(holding) = self.choose(holding, Ownership::Own, scope) {
+                    let system = &mut self.systems[index];
+                    parts::count(&mut system.given, &holding.record.kind, 1);
+                    self.give
+                        .extend(holdings::as_systems(peer, &system.name, holding).items(None));
                 }
             }
         }
 
-        for one in own {
-            let fields = one.fields.len();
-            if let Some(one) = self.choose(one, false, paths, keep) {
-                let only = (one.fields.len() < fields).then(|| one.names().cloned().collect());
-                self.erase.push((one.record, only));
+        for (grant, copies) in inventory.grants {
+            for copy in copies {
+                if let Some(copy) = self.choose(copy, Ownership::Lent, scope) {
+                    self.give
+                        .extend(holdings::as_copy(peer, &grant, copy).items(None));
+                }
             }
         }
-    }
 
-    /// A quote request or a choice can only go whole. It does if the request touches it and nothing
-    /// of it is kept.
-    fn erase_whole(&mut self, thing: Personal, one: Holding, paths: &[String], keep: &[String]) {
-        let touches = |paths: &[String]| is_touched(&one, paths);
-        if paths.is_empty() || touches(paths) {
-            let list = if touches(keep) {
-                &mut self.outcome.kept
-            } else {
-                &mut self.outcome.done
-            };
-            count(list, &one.record.kind, false, one.names());
-            if !touches(keep) {
-                self.erase_shopping.push(thing);
+        for (_, holding) in inventory.shopping {
+            if let Some(holding) = self.choose(holding, Ownership::Own, scope) {
+                self.give.extend(holding.items(None));
             }
         }
+
+        if is_access && scope.asked.is_empty() {
+            self.enclose(holdings::log(tx, peer)?);
+        }
+        Ok(())
     }
 
-    /// A holder can only give back a whole loan. It does so if the request touches the loan and
-    /// nothing of it is kept.
-    fn erase_loan(&mut self, grant: Grant, copies: &[Holding], paths: &[String], keep: &[String]) {
-        let touches = |paths: &[String]| {
-            let live = grant
-                .selectors
-                .iter()
-                .filter(|lent| lent.taken_back.is_none());
-            live.map(|lent| &lent.selector).any(|selector| {
-                paths.iter().any(|path| {
-                    let id = match selector {
-                        Selector::Field(field) => field.record.id.as_str(),
-                        Selector::Column { .. } => path.split('/').nth(1).unwrap_or_default(),
-                    };
-                    names(
-                        path,
-                        selector.kind().as_str(),
-                        id,
-                        selector.field().as_str(),
-                    )
-                })
-            })
+    /// Narrows a record to what is asked for and not kept, and counts both. `None` if nothing is
+    /// left.
+    fn choose(
+        &mut self,
+        mut holding: Holding,
+        ownership: Ownership,
+        scope: Scope<'_>,
+    ) -> Option<Holding> {
+        let mut asked = if scope.asked.is_empty() {
+            holding
+        } else {
+            holding.take(scope.asked)
         };
-        if paths.is_empty() || touches(paths) {
-            let stays = touches(keep);
-            let list = if stays {
-                &mut self.outcome.kept
-            } else {
-                &mut self.outcome.done
-            };
-            copies
-                .iter()
-                .for_each(|copy| count(list, &copy.record.kind, true, copy.names()));
-            if !stays {
-                self.give_back.push(grant);
+        let kept = asked.take(scope.keep);
+
+        let kind = &asked.record.kind;
+        count(&mut self.outcome.kept, kind, ownership, kept.names());
+        count(&mut self.outcome.done, kind, ownership, asked.names());
+        (!asked.fields.is_empty()).then_some(asked)
+    }
+
+    /// Discloses these records whole, whatever the scope.
+    fn enclose(&mut self, records: Vec<Holding>) {
+        for holding in records {
+            count(
+                &mut self.outcome.done,
+                &holding.record.kind,
+                Ownership::Own,
+                holding.names(),
+            );
+            self.give.extend(holding.items(None));
+        }
+    }
+
+    /// Decides on records that can only be erased together, and counts them. Returns whether to
+    /// erase them: the request names something of them, and nothing of them is kept. `has_path`
+    /// says whether a path names something of them.
+    fn decide_all_or_nothing(
+        &mut self,
+        records: &[Holding],
+        ownership: Ownership,
+        scope: Scope<'_>,
+        has_path: impl Fn(&str) -> bool,
+    ) -> bool {
+        let is_asked = scope.asked.is_empty() || scope.asked.iter().any(|path| has_path(path));
+        if !is_asked {
+            return false;
+        }
+
+        let is_kept = scope.keep.iter().any(|path| has_path(path));
+        let tallies = if is_kept {
+            &mut self.outcome.kept
+        } else {
+            &mut self.outcome.done
+        };
+        for holding in records {
+            count(tallies, &holding.record.kind, ownership, holding.names());
+        }
+        !is_kept
+    }
+
+    /// Adds the erasure of the company's own records about the person.
+    fn erase_own(&mut self, own: Vec<Holding>, scope: Scope<'_>) {
+        // Checks go all together or not at all. Otherwise a customer could have a later "no"
+        // erased, and keep a "yes".
+        let (checks, others): (Vec<_>, Vec<_>) = own
+            .into_iter()
+            .partition(|holding| holding.record.kind.as_str() == CHECK);
+        let has_path = |path: &str| checks.iter().any(|check| check.has_path(path));
+        if self.decide_all_or_nothing(&checks, Ownership::Own, scope, has_path) {
+            self.erase
+                .extend(checks.into_iter().map(|check| (check.record, None)));
+        }
+
+        for holding in others {
+            let field_count = holding.fields.len();
+            if let Some(selected) = self.choose(holding, Ownership::Own, scope) {
+                let is_partial = selected.fields.len() < field_count;
+                let only = is_partial.then(|| selected.names().cloned().collect());
+                self.erase.push((selected.record, only));
             }
         }
     }
 
+    /// Adds the erasure of a quote request or a choice, which can only be erased whole.
+    fn erase_whole(&mut self, personal: Personal, holding: &Holding, scope: Scope<'_>) {
+        let records = std::slice::from_ref(holding);
+        if self.decide_all_or_nothing(records, Ownership::Own, scope, |path| {
+            holding.has_path(path)
+        }) {
+            self.erase_shopping.push(personal);
+        }
+    }
+
+    /// Adds the return of a grant with its copies. A holder can only give back a whole grant.
+    fn erase_loan(&mut self, grant: Grant, copies: &[Holding], scope: Scope<'_>) {
+        if self.decide_all_or_nothing(copies, Ownership::Lent, scope, |path| {
+            lends_path(&grant, path)
+        }) {
+            self.give_back.push(grant);
+        }
+    }
+
+    /// Matches the values that the person sent to the company's fields, and adds the corrections
+    /// that are not kept.
     fn correct(&mut self, own: &[Holding], items: Vec<Item>, keep: &[String]) {
-        let mut found: Vec<Correction> = Vec::new();
-        // Only a new check changes a result. Otherwise the customer's own word would stand beside
+        // Only a new check changes a result. Otherwise the customer's own claim would stand beside
         // the issuer's name.
         let (checks, items): (Vec<_>, Vec<_>) = items
             .into_iter()
             .partition(|item| item.path.record.kind.as_str() == CHECK);
-        for some in checks.chunk_by(|one, next| one.path.record == next.path.record) {
-            count(
-                &mut self.outcome.kept,
-                &some[0].path.record.kind,
-                false,
-                some.iter().map(|one| &one.path.field),
-            );
+        for of_record in checks.chunk_by(|one, next| one.path.record == next.path.record) {
+            let kind = &of_record[0].path.record.kind;
+            let fields = of_record.iter().map(|item| &item.path.field);
+            count(&mut self.outcome.kept, kind, Ownership::Own, fields);
         }
 
-        for Item {
-            path, value: new, ..
-        } in items
-        {
-            match holdings::meant(own, &path) {
-                Some((path, old)) => found.push(Correction {
+        let mut matched = Vec::new();
+        for item in items {
+            let new = item.value;
+            match holdings::meant(own, &item.path) {
+                Some((path, old)) => matched.push(Correction {
                     path,
                     old: Some(old),
                     new,
                 }),
                 None => self.corrections.push(Correction {
-                    path,
+                    path: item.path,
                     old: None,
                     new,
                 }),
             }
         }
 
-        for some in found.chunk_by(|one, next| one.path.record == next.path.record) {
-            let fields = some
-                .iter()
-                .map(|one| (one.path.field.clone(), one.new.clone()))
-                .collect();
-            if let Some(chosen) = self.choose(
-                Holding {
-                    record: some[0].path.record.clone(),
-                    fields,
-                },
-                false,
-                &[],
-                keep,
-            ) {
-                let is_chosen =
-                    |one: &&Correction| chosen.names().any(|name| *name == one.path.field);
-                self.corrections
-                    .extend(some.iter().filter(is_chosen).cloned());
+        let scope = Scope { asked: &[], keep };
+        for of_record in matched.chunk_by(|one, next| one.path.record == next.path.record) {
+            let corrected = Holding {
+                record: of_record[0].path.record.clone(),
+                fields: of_record
+                    .iter()
+                    .map(|correction| (correction.path.field.clone(), correction.new.clone()))
+                    .collect(),
+            };
+            let Some(selected) = self.choose(corrected, Ownership::Own, scope) else {
+                continue;
+            };
+
+            for correction in of_record {
+                if selected.names().any(|name| *name == correction.path.field) {
+                    self.corrections.push(correction.clone());
+                }
             }
         }
     }
 
+    /// Erases, gives back, corrects and seals what the plan says. Returns the outcome to sign.
     fn carry_out(
         self,
         tx: &mut Tx<'_>,
@@ -410,15 +422,15 @@ impl Plan {
         request: &Request,
     ) -> StepResult<Outcome> {
         for (record, only) in self.erase {
-            let mut fields = if only.is_none() {
-                record::remove(tx, &record, None)?
-            } else {
-                Vec::new()
-            };
-            for field in only.iter().flatten() {
-                fields.extend(record::remove(tx, &record, Some(field))?);
+            let mut fields = Vec::new();
+            match only {
+                None => fields = record::remove(tx, &record, None)?,
+                Some(names) => {
+                    for name in &names {
+                        fields.extend(record::remove(tx, &record, Some(name))?);
+                    }
+                }
             }
-
             tx.removed.push(Gone {
                 record,
                 whose: Whose::Peer(peer.id),
@@ -426,37 +438,22 @@ impl Plan {
             });
         }
 
-        self.erase_shopping
-            .into_iter()
-            .try_for_each(|thing| thing.erase(tx))?;
+        for personal in self.erase_shopping {
+            personal.erase(tx)?;
+        }
         for mut grant in self.give_back {
             give_back::end(tx, peer, &mut grant)?;
         }
 
-        for one in self.corrections.into_iter().filter(|one| one.old.is_some()) {
-            // It counts as typed, so that importing the old file again does not undo it.
-            let written = record::write(tx, &one.path, one.new, SOURCE_TYPED)?;
-            tx.received.push(written);
+        for correction in self.corrections {
+            if correction.old.is_some() {
+                // It counts as typed, so that importing the old file again does not undo it.
+                let written = record::write(tx, &correction.path, correction.new, SOURCE_TYPED)?;
+                tx.received.push(written);
+            }
         }
 
-        let mut parts = Vec::new();
-        for (part, contents) in (0..).zip(Contents::cut(self.give)) {
-            let place = Place {
-                tag: &peer.tag,
-                request: request.body.request,
-                part,
-            };
-            let sealed = request
-                .answer_key
-                .as_ref()
-                .and_then(|key| contents.seal(key, place, tx.rng));
-            let too_old = || Refusal::TakesNoAnswer {
-                peer: peer.petname.clone(),
-                id: request.shown.to_string(),
-            };
-            parts.push(sealed.ok_or_else(too_old)?);
-        }
-
+        let parts = seal_parts(tx, peer, request, self.give)?;
         Ok(Outcome {
             parts: Parcel::pack(tx, request, parts),
             ..self.outcome
@@ -464,18 +461,66 @@ impl Plan {
     }
 }
 
-/// Whether one of the paths names any field of this record.
-fn is_touched(one: &Holding, paths: &[String]) -> bool {
-    let kind = one.record.kind.as_str();
-    let id = one.record.id.as_str();
-    one.names().any(|field| {
-        paths
-            .iter()
-            .any(|path| names(path, kind, id, field.as_str()))
+/// Splits the disclosed values into parts, and seals each to the request's key. It is refused if
+/// the request came without a key.
+fn seal_parts(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    request: &Request,
+    items: Vec<Item>,
+) -> StepResult<Vec<Vec<u8>>> {
+    let no_key = || Refusal::TakesNoAnswer {
+        peer: peer.petname.clone(),
+        id: request.shown.to_string(),
+    };
+
+    let mut parts = Vec::new();
+    for (part, contents) in (0..).zip(Contents::cut(items)) {
+        let key = request.answer_key.as_ref().ok_or_else(no_key)?;
+        let position = Place {
+            tag: &peer.tag,
+            request: request.body.request,
+            part,
+        };
+        parts.push(contents.seal(key, position, tx.rng).ok_or_else(no_key)?);
+    }
+    Ok(parts)
+}
+
+/// Those to whom the company has passed on values that this person lent.
+fn recipients_to_notify(tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Recipient>> {
+    Ok(Grant::with(tx, peer.id)?
+        .into_iter()
+        .filter(|grant| !grant.is_ours())
+        .flat_map(|grant| grant.recipients)
+        .filter(|recipient| recipient.passed_at.is_some())
+        .collect())
+}
+
+/// Whether a path of a request names anything that a grant still lends.
+fn lends_path(grant: &Grant, path: &str) -> bool {
+    let mut unrevoked = grant
+        .selectors
+        .iter()
+        .filter(|lent| lent.taken_back.is_none());
+    unrevoked.any(|lent| {
+        let selector = &lent.selector;
+        let id = match selector {
+            Selector::Field(field) => field.record.id.as_str(),
+            // A column covers whichever record the path names.
+            Selector::Column { .. } => path.split('/').nth(1).unwrap_or_default(),
+        };
+        names(
+            path,
+            selector.kind().as_str(),
+            id,
+            selector.field().as_str(),
+        )
     })
 }
 
-/// Shows what the answer `done` would do. There is no plan for a request that is ours or is over.
+/// Shows what the answer `done` would do to the request with this id prefix. There is no plan for a
+/// request that is ours or is over.
 #[derive(Debug)]
 pub struct Preview(pub String);
 
@@ -488,14 +533,8 @@ impl Task for Preview {
             return Ok(None);
         }
 
-        Plan::of(
-            tx,
-            &Relationship::load(tx, request.relationship)?,
-            &request,
-            Step::Done,
-            &[],
-        )
-        .map(Some)
+        let peer = Relationship::load(tx, request.relationship)?;
+        Ok(Some(Plan::of(tx, &peer, &request, Step::Done, &[])?))
     }
 }
 
@@ -505,9 +544,11 @@ impl Task for Preview {
 /// the answer is `Partly`.
 #[derive(Debug)]
 pub struct Fulfil {
+    /// The request, the answer to it, and its explanation.
     pub reply: Reply,
     /// Kinds, records, fields or columns that a partial answer leaves as they are.
     pub keep: Vec<String>,
+    /// Until when a partial answer keeps them, if that is known. It must be in the future.
     pub until: Option<Timestamp>,
 }
 
@@ -520,19 +561,20 @@ impl Task for Fulfil {
         let right = request.body.right;
         let step = reply.step;
         let id = request.shown.to_string();
-        if (step != Step::Partly || !right.is_about_records())
-            && (!keep.is_empty() || until.is_some())
-        {
+        let may_keep = step == Step::Partly && right.is_about_records();
+        if !may_keep && (!keep.is_empty() || until.is_some()) {
             return Err(Refusal::KeepsOnlyPartly { id }.into());
         }
-        if matches!(step, Step::Done | Step::Partly) && Unreviewed::of(tx)?.systems {
+
+        let is_fulfilment = matches!(step, Step::Done | Step::Partly);
+        if is_fulfilment && Unreviewed::of(tx)?.systems {
             return Err(Refusal::SystemsUnreviewed {}.into());
         }
 
         let systems = System::all(tx)?;
-        let is_only_words =
-            !right.is_about_records() && !systems.iter().any(|system| system.answers_rights);
-        if is_only_words || !matches!(step, Step::Done | Step::Partly) {
+        let has_work =
+            right.is_about_records() || systems.iter().any(|system| system.answers_rights);
+        if !is_fulfilment || !has_work {
             return reply.run(tx);
         }
         if until.is_some_and(|until| until <= tx.wall()) {
@@ -540,22 +582,7 @@ impl Task for Fulfil {
         }
 
         let peer = Relationship::load(tx, request.relationship)?;
-        // A parcel can be held back until the asker's identity is settled, but an erasure or
-        // correction for a thief could not be undone.
-        if matches!(right, Right::Erase | Right::Rectify) && parcel::is_withheld(&peer) {
-            return Err(Refusal::AskerInDoubt { peer: peer.petname }.into());
-        }
-
-        if Parcel::find(tx, peer.id, request.body.request)?
-            .is_some_and(|one| one.transfer() != Transfer::Complete)
-        {
-            return Err(Refusal::CorrectionsMissing {
-                peer: peer.petname,
-                id,
-            }
-            .into());
-        }
-
+        require_answerable(tx, &peer, &request)?;
         let mut plan = Plan::of(tx, &peer, &request, step, &keep)?;
         if !plan.waiting_for.is_empty() {
             // Waiting would not help while the systems are not shown the request.
@@ -574,9 +601,11 @@ impl Task for Fulfil {
             given_back: Vec::new(),
         };
         if right == Right::Erase && !systems.is_empty() {
-            covered
-                .given_back
-                .extend(plan.outcome.done.extract_if(.., |tally| tally.lent));
+            covered.given_back = plan
+                .outcome
+                .done
+                .extract_if(.., |tally| tally.lent)
+                .collect();
         }
 
         if !plan.is_only_words {
@@ -591,19 +620,46 @@ impl Task for Fulfil {
             ..request.step(step, tx.wall())
         };
         say_what_is_kept(&mut body, &covered.systems);
-        request.covered = Some(covered).filter(|covered| *covered != Covered::default());
+        request.covered = (covered != Covered::default()).then_some(covered);
+
         log::append_with(tx, &peer, &body, &request.answer_extras(), None)?;
         request.take(tx, body)?;
         view(tx, request)
     }
 }
 
+/// Refuses to carry out a request whose asker may be a thief, or whose corrections have not all
+/// arrived.
+fn require_answerable(tx: &Tx<'_>, peer: &Relationship, request: &Request) -> StepResult<()> {
+    // A parcel can be held back until the asker's identity is settled, but an erasure or correction
+    // for a thief could not be undone.
+    if matches!(request.body.right, Right::Erase | Right::Rectify) && parcel::is_withheld(peer) {
+        return Err(Refusal::AskerInDoubt {
+            peer: peer.petname.clone(),
+        }
+        .into());
+    }
+
+    if let Some(corrections) = Parcel::find(tx, peer.id, request.body.request)?
+        && corrections.transfer() != Transfer::Complete
+    {
+        return Err(Refusal::CorrectionsMissing {
+            peer: peer.petname.clone(),
+            id: request.shown.to_string(),
+        }
+        .into());
+    }
+    Ok(())
+}
+
 /// Links records that are about nobody to the asker, and answers in the same step. A refused answer
 /// links nothing.
 #[derive(Debug)]
 pub struct Including {
-    /// Only for the answers `Done` and `Partly` to access, portability and erasure.
+    /// The records to link. Only the answers `Done` and `Partly` to access, portability and erasure
+    /// may have any.
     pub records: Vec<RecordPath>,
+    /// The answer, which then covers those records too.
     pub answer: Fulfil,
 }
 
@@ -613,7 +669,7 @@ impl Task for Including {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<View> {
         if !self.records.is_empty() {
             let reply = &self.answer.reply;
-            let request = self.answer.reply.checked(tx)?;
+            let request = reply.checked(tx)?;
             if !matches!(reply.step, Step::Done | Step::Partly)
                 || !clues::takes_records(request.body.right)
             {
@@ -633,7 +689,7 @@ impl Task for Including {
 fn say_what_is_kept(answer: &mut Answered, systems: &[SystemOutcome]) {
     let mut grounds: Vec<&str> = systems
         .iter()
-        .flat_map(|one| &one.kept)
+        .flat_map(|system| &system.kept)
         .map(|kept| kept.ground.as_str())
         .collect();
     grounds.sort_unstable();
@@ -657,11 +713,11 @@ fn is_exactly(path: &str, field: &FieldPath) -> bool {
     }
 }
 
-/// Adds one record to a list, unless it has no fields.
+/// Counts one record and its fields in a sorted list of tallies, unless it has no fields.
 fn count<'f>(
-    list: &mut Vec<Tally>,
+    tallies: &mut Vec<Tally>,
     kind: &Kind,
-    lent: bool,
+    ownership: Ownership,
     fields: impl Iterator<Item = &'f FieldName>,
 ) {
     let mut fields = fields.peekable();
@@ -669,25 +725,27 @@ fn count<'f>(
         return;
     }
 
-    let place = list
-        .binary_search_by(|one| (one.lent, &one.kind).cmp(&(lent, kind)))
-        .unwrap_or_else(|place| {
-            list.insert(
-                place,
-                Tally {
-                    kind: kind.clone(),
-                    lent,
-                    records: 0,
-                    fields: Vec::new(),
-                },
-            );
-            place
-        });
-    let tally = &mut list[place];
+    let lent = ownership == Ownership::Lent;
+    let index = match tallies.binary_search_by(|tally| (tally.lent, &tally.kind).cmp(&(lent, kind)))
+    {
+        Ok(index) => index,
+        Err(index) => {
+            let empty = Tally {
+                kind: kind.clone(),
+                lent,
+                records: 0,
+                fields: Vec::new(),
+            };
+            tallies.insert(index, empty);
+            index
+        }
+    };
+
+    let tally = &mut tallies[index];
     tally.records += 1;
     for field in fields {
-        if let Err(place) = tally.fields.binary_search(field) {
-            tally.fields.insert(place, field.clone());
+        if let Err(index) = tally.fields.binary_search(field) {
+            tally.fields.insert(index, field.clone());
         }
     }
 }

@@ -1,10 +1,10 @@
 //! Imports one page of records in one step.
 //!
 //! An import must never send a peer a wrong value. `matching` matches each item to a record, and
-//! `places` matches each value to a field. A value that the previous import also had does not undo
-//! the person's edits (`record::import_digests`). A change to a lent field waits for the person's
-//! consent (`holders`). On a company's node a row never writes to a record about somebody else,
-//! even with consent.
+//! `field_groups` matches each value to a field. A value that the previous import also had does not
+//! undo the person's edits (`record::import_digests`). A change to a lent field waits for the
+//! person's consent (`holders`). On a company's node a row never writes to a record about somebody
+//! else, even with consent.
 //!
 //! A large file is planned first (`plan`), which settles most of its items without matching them.
 
@@ -19,7 +19,7 @@ mod undo;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use holders::Holders;
+use holders::{FieldIs, Holders};
 use matching::{Circumstances, Who};
 use places::{ExistingRecord, Place, Slot};
 pub use plan::{Plan, Tagging};
@@ -63,23 +63,40 @@ const LEFT_OUT: [&str; 4] = ["photo", "logo", "sound", "key"];
 /// What an import would do, or did, to one record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ImportOutcome {
+    /// The record did not exist.
     New,
+    /// Some of its fields or its subject changed.
     Changed,
+    /// Nothing was written to it.
     Unchanged,
 }
 
 /// The record that an item was matched to, and what happened to it.
 #[derive(Debug)]
 pub struct Taken {
+    /// The record's path.
     pub record: RecordPath,
+    /// What the item did to the record.
     pub outcome: ImportOutcome,
     name: Option<String>,
+}
+
+impl Taken {
+    fn unchanged(record: RecordPath, name: Option<String>) -> Self {
+        Self {
+            record,
+            outcome: ImportOutcome::Unchanged,
+            name,
+        }
+    }
 }
 
 /// What an import wrote in one step.
 #[derive(Debug)]
 pub struct Imported {
+    /// What the user is shown.
     pub view: ImportedView,
+    /// The fields that were written.
     pub written: Vec<Written>,
     /// The fields that a newer card no longer has.
     pub gone: Vec<Removed>,
@@ -89,17 +106,21 @@ pub struct Imported {
 
 /// The state of an import during one step.
 pub struct Import {
+    /// `None` in a dry run that continues no import.
     import: Option<ImportId>,
     source: String,
     dry_run: bool,
     consent: Consent,
     me: RecordPath,
     me_tag: [u8; 16],
+    /// Whether the file is the person's own card.
     is_me: bool,
+    /// Whether somebody watches for an event of each field.
     is_watched: bool,
     tombstones: Tombstones,
     holders: Holders,
     added: Counts,
+    /// What undoing this step needs.
     wrote: Vec<Wrote>,
     /// The subjects that this step has assigned to records. They are stored only when the step
     /// ends.
@@ -109,12 +130,14 @@ pub struct Import {
 
 impl Import {
     /// Begins a page. Its items are passed to [`Import::take`] one by one.
+    ///
+    /// # Errors
+    /// `StoreFault` if the store fails or is damaged.
     pub fn begin(tx: &mut Tx<'_>, page: ImportPage) -> StoreResult<Self> {
-        let none = !tx.has_any(&Key::table(Table::Tombstones))?;
-        let tombstones = if none {
-            Tombstones::None
-        } else {
+        let tombstones = if tx.has_any(&Key::table(Table::Tombstones))? {
             Tombstones::Some
+        } else {
+            Tombstones::None
         };
         let ImportPage {
             mut source,
@@ -127,47 +150,37 @@ impl Import {
         } = page;
 
         // The source is stored with every field, so it is truncated.
-        let end = (0..=SOURCE_MAX_BYTES.min(source.len()))
-            .rev()
-            .find(|end| source.is_char_boundary(*end));
-        source.truncate(end.unwrap_or(0));
+        source.truncate(source.floor_char_boundary(SOURCE_MAX_BYTES));
         let import = match so_far.import {
             None if dry_run => None,
             None => Some(ImportId::random(tx.rng)),
-            known => known,
+            continued => continued,
         };
-        let me = own_card();
         let view = ImportedView {
             so_far: ImportSoFar { import, ..so_far },
             ..ImportedView::default()
         };
-
-        let done = Imported {
-            view,
-            written: Vec::new(),
-            gone: Vec::new(),
-            about: Vec::new(),
-        };
-        let holders = Holders::of(tx)?;
-        let added = Counts::default();
-        let wrote = Vec::new();
-        let me_tag = tx.record_tag(&me);
 
         Ok(Self {
             import,
             source,
             dry_run,
             consent,
-            me,
-            me_tag,
+            me: own_card(),
+            me_tag: tx.record_tag(&own_card()),
             is_me,
             is_watched,
             tombstones,
-            holders,
-            added,
-            wrote,
+            holders: Holders::of(tx)?,
+            added: Counts::default(),
+            wrote: Vec::new(),
             assigned: BTreeMap::new(),
-            done,
+            done: Imported {
+                view,
+                written: Vec::new(),
+                gone: Vec::new(),
+                about: Vec::new(),
+            },
         })
     }
 
@@ -188,174 +201,54 @@ impl Import {
         {
             return self.write_whole(tx, item, settled);
         }
-        let said = item
-            .about
-            .as_ref()
-            .map(|word| about::read(tx, word, about::Origin::File))
-            .transpose()?;
-        let unsaid = if about::is_companys(tx)? {
+
+        let named_subject = read_subject(tx, &item)?;
+        let default_subject = if about::is_companys(tx)? {
             Whose::Nobody
         } else {
             Whose::Ours
         };
-        let taken = &self.done.view.so_far.taken;
-        let around = Circumstances {
-            me: &self.me,
-            me_tag: self.me_tag,
-            is_me: self.is_me,
-            said,
-            assigned: &self.assigned,
-            is_taken: &|record| taken.contains(&short(record)),
-            some_were_removed: self.tombstones == Tombstones::Some,
-        };
-        let who = settled.map_or(Ok(None), |settled| {
-            Who::of_settled(tx, &item, settled, &around)
-        })?;
-        let mut who = who.map_or_else(|| Who::of(tx, &item, &around), Ok)?;
-        let before = if who.row.is_some() {
-            around.whose(tx, &who.record)?
-        } else {
-            unsaid
-        };
-        let whose = said.unwrap_or(unsaid);
-        if let Some(row) = who.row.as_ref()
-            && before != whose
+        let subject = named_subject.unwrap_or(default_subject);
+
+        let (mut matched, stored_subject) = self.match_item(tx, &item, settled, named_subject)?;
+        let old_subject = stored_subject.unwrap_or(default_subject);
+        if let Some(row) = &matched.row
+            && old_subject != subject
             && !self.is_me
+            && !self.admits_other_subject(tx, row, &matched.record, &item, old_subject)?
         {
-            // A row that names nobody and has no new value changes nothing, so it is not reported.
-            let is_idle = said.is_none() && holds_all(tx, row, &item)?;
-            if is_idle || before != Whose::Nobody || !matching::may_be_assigned(tx, row, &item)? {
-                if !is_idle {
-                    let about = match before {
-                        Whose::Peer(peer) => about::word_for(tx, peer)?,
-                        Whose::Everybody => EVERYBODY.to_owned(),
-                        Whose::Ours | Whose::Nobody => NOBODY.to_owned(),
-                    };
-                    self.done.view.about_others.push(AboutOtherView {
-                        record: who.record.clone(),
-                        about,
-                    });
-                }
-                return Ok(Taken {
-                    record: who.record,
-                    outcome: ImportOutcome::Unchanged,
-                    name: None,
-                });
-            }
+            return Ok(Taken::unchanged(matched.record, None));
         }
-        // A card is complete, so a missing field was removed. A table's row holds only some fields.
-        let is_card = item
-            .identity
-            .given
-            .as_ref()
-            .is_some_and(|given| given.starts_with("uid:"));
-        let is_whole = who.is_known_by_identifier && is_card;
-        self.done.view.so_far.taken.insert(short(who.tag));
+
+        self.done.view.so_far.taken.insert(short(matched.tag));
         let name = self.listed_name(&item);
-        let record = who.record.clone();
-        if who.stays_removed {
+        let record = matched.record.clone();
+        if matched.stays_removed {
             self.done.view.stay_removed += 1;
-            return Ok(Taken {
-                record,
-                outcome: ImportOutcome::Unchanged,
-                name,
-            });
+            return Ok(Taken::unchanged(record, name));
         }
 
-        let mut writing = Writing::of(tx, &record, who.row.take(), self.tombstones)?;
-        let mut brought = match (writing.is_new, self.tombstones) {
-            (true, Tombstones::None) => ImportDigests::none(who.tag),
-            _ => ImportDigests::load(tx, who.tag)?,
+        let mut writing = self.start_writing(tx, &record, &mut matched)?;
+        let changes = self.apply_fields(tx, &mut writing, item, &matched)?;
+
+        let record_exists = changes.any || !writing.is_new;
+        let is_assigned = named_subject.is_some() && old_subject != subject && record_exists;
+        let outcome = if !changes.any && !is_assigned {
+            ImportOutcome::Unchanged
+        } else if writing.is_new {
+            ImportOutcome::New
+        } else {
+            ImportOutcome::Changed
         };
-        if writing.is_new {
-            // A removed record is imported again in full.
-            brought.forget();
-        }
-        writing.brought = Some(brought);
-        let slots = places::arrange(
-            &record.kind,
-            item.fields,
-            &Standing {
-                tx,
-                writing: &writing,
-            },
-        )?;
-        let mut left = writing.left_by(&slots, &self.source);
-        let mut changes = FieldChanges::default();
-        for Slot { place, fields } in slots {
-            let left = left.remove(&place).unwrap_or_default();
-            let mut news = Vec::new();
-            for (name, value) in fields {
-                let was_brought = writing.was_brought(tx, &name, &value)?;
-                if self.dry_run
-                    && let Some(known) = writing.value(tx, &name)?
-                {
-                    let compared = self.done.view.compared.entry(name.clone()).or_default();
-                    compared.known += 1;
-                    if !was_brought && known != value {
-                        compared.replaced += 1;
-                        compared.example.get_or_insert((known, value.clone()));
-                    }
-                }
 
-                if was_brought {
-                    continue;
-                }
-                if writing.holds(tx, &name, &value)? {
-                    writing.note_brought(tx, &name, &value);
-                    continue;
-                }
-
-                let value = value.checked();
-                let value = value.map_err(|error| {
-                    Refusal::bad_value(&record.field(name.clone()).to_string(), &error)
-                })?;
-                news.push((name, value));
-            }
-
-            // A changed address must not keep parts of the old one.
-            let is_another = news.iter().any(|(name, _)| writing.place(name).is_ok());
-            let gone = if is_whole || is_another {
-                left
-            } else {
-                Vec::new()
-            };
-            self.change(tx, &mut writing, news, gone, &mut changes)?;
-        }
-        if is_whole {
-            for (_, gone) in left
-                .into_iter()
-                .filter(|(place, _)| !LEFT_OUT.contains(&place.thing()))
-            {
-                self.change(tx, &mut writing, Vec::new(), gone, &mut changes)?;
-            }
-        }
-        let is_assigned = said.is_some() && before != whose && (changes.any || !writing.is_new);
-        if is_assigned && !self.dry_run {
-            self.assigned.insert(who.tag, whose);
-            self.done.about.push((record.clone(), whose));
-        }
-        let outcome = match (writing.is_new, changes.any || is_assigned) {
-            (_, false) => ImportOutcome::Unchanged,
-            (true, true) => ImportOutcome::New,
-            (false, true) => ImportOutcome::Changed,
-        };
         if !self.dry_run {
-            if changes.any {
-                let kind = tx.kind_tag(&record.kind);
-                self.wrote.push(Wrote {
-                    kind,
-                    record: who.tag,
-                    made: writing.is_new,
-                    fields: changes.fields,
-                });
+            if is_assigned {
+                self.assigned.insert(matched.tag, subject);
+                self.done.about.push((record.clone(), subject));
             }
-
-            let more = writing.finish(tx)?;
-            self.added.records += more.records;
-            self.added.fields += more.fields;
-            if outcome != ImportOutcome::Unchanged || !who.is_known_by_identifier {
-                who.remember(tx)?;
+            self.finish_writing(tx, writing, matched.tag, changes)?;
+            if outcome != ImportOutcome::Unchanged || !matched.is_known_by_identifier {
+                matched.remember(tx)?;
             }
         }
         Ok(Taken {
@@ -365,8 +258,200 @@ impl Import {
         })
     }
 
-    /// Whether this is a record that never existed, whose fields need no places, and of which
-    /// nobody has to be told.
+    /// Matches an item to a record. If that exists, it also returns whom the record is about.
+    fn match_item(
+        &self,
+        tx: &Tx<'_>,
+        item: &ImportItem,
+        settled: Option<Settled>,
+        named_subject: Option<Whose>,
+    ) -> StepResult<(Who, Option<Whose>)> {
+        let taken = &self.done.view.so_far.taken;
+        let context = Circumstances {
+            me: &self.me,
+            me_tag: self.me_tag,
+            is_me: self.is_me,
+            said: named_subject,
+            assigned: &self.assigned,
+            is_taken: &|record| taken.contains(&short(record)),
+            some_were_removed: self.tombstones == Tombstones::Some,
+        };
+
+        let matched = if let Some(settled) = settled
+            && let Some(matched) = Who::of_settled(tx, item, settled, &context)?
+        {
+            matched
+        } else {
+            Who::of(tx, item, &context)?
+        };
+        let subject = match matched.row {
+            Some(_) => Some(context.whose(tx, &matched.record)?),
+            None => None,
+        };
+        Ok((matched, subject))
+    }
+
+    /// Whether an item may write to a record that is about `old_subject`, although its own subject
+    /// is another. If not, the conflict is reported to the user.
+    fn admits_other_subject(
+        &mut self,
+        tx: &Tx<'_>,
+        row: &RecordRow,
+        record: &RecordPath,
+        item: &ImportItem,
+        old_subject: Whose,
+    ) -> StepResult<bool> {
+        // An item that names nobody and has no new value changes nothing, so it is not reported.
+        if item.about.is_none() && holds_all(tx, row, item)? {
+            return Ok(false);
+        }
+        if old_subject == Whose::Nobody && matching::may_be_assigned(tx, row, item)? {
+            return Ok(true);
+        }
+
+        let about = match old_subject {
+            Whose::Peer(peer) => about::word_for(tx, peer)?,
+            Whose::Everybody => EVERYBODY.to_owned(),
+            Whose::Ours | Whose::Nobody => NOBODY.to_owned(),
+        };
+        self.done.view.about_others.push(AboutOtherView {
+            record: record.clone(),
+            about,
+        });
+        Ok(false)
+    }
+
+    /// Opens the matched record for writing, with the digests of what earlier imports brought to
+    /// it.
+    fn start_writing<'r>(
+        &self,
+        tx: &Tx<'_>,
+        record: &'r RecordPath,
+        matched: &mut Who,
+    ) -> StepResult<Writing<'r>> {
+        let mut writing = Writing::of(tx, record, matched.row.take(), self.tombstones)?;
+        let mut digests = if writing.is_new && self.tombstones == Tombstones::None {
+            ImportDigests::none(matched.tag)
+        } else {
+            ImportDigests::load(tx, matched.tag)?
+        };
+        if writing.is_new {
+            // A removed record is imported again in full.
+            digests.forget();
+        }
+
+        writing.brought = Some(digests);
+        Ok(writing)
+    }
+
+    /// Stores a record, and notes how to undo its changes.
+    fn finish_writing(
+        &mut self,
+        tx: &mut Tx<'_>,
+        writing: Writing<'_>,
+        tag: [u8; 16],
+        changes: FieldChanges,
+    ) -> StepResult<()> {
+        if changes.any {
+            self.wrote.push(Wrote {
+                kind: tx.kind_tag(&writing.record.kind),
+                record: tag,
+                made: writing.is_new,
+                fields: changes.fields,
+            });
+        }
+
+        let added = writing.finish(tx)?;
+        self.added.records += added.records;
+        self.added.fields += added.fields;
+        Ok(())
+    }
+
+    /// Writes an item's new values, group by group, and removes the fields that it shows to be
+    /// obsolete.
+    fn apply_fields(
+        &mut self,
+        tx: &mut Tx<'_>,
+        writing: &mut Writing<'_>,
+        item: ImportItem,
+        matched: &Who,
+    ) -> StepResult<FieldChanges> {
+        // A card is complete, so a missing field was removed. A table's row holds only some fields.
+        let identifier = item.identity.given.as_ref();
+        let is_card = identifier.is_some_and(|given| given.starts_with("uid:"));
+        let is_complete = is_card && matched.is_known_by_identifier;
+
+        let existing = Standing { tx, writing };
+        let groups = places::arrange(&matched.record.kind, item.fields, &existing)?;
+        let mut missing = writing.left_by(&groups, &self.source);
+
+        let mut changes = FieldChanges::default();
+        for Slot {
+            place: group,
+            fields,
+        } in groups
+        {
+            let missing_here = missing.remove(&group).unwrap_or_default();
+            let new_values = self.select_new_values(tx, writing, fields)?;
+
+            // A changed address must not keep parts of the old one.
+            let replaces_value = new_values
+                .iter()
+                .any(|(name, _)| writing.place(name).is_ok());
+            let obsolete = if is_complete || replaces_value {
+                missing_here
+            } else {
+                Vec::new()
+            };
+            self.change(tx, writing, new_values, obsolete, &mut changes)?;
+        }
+
+        if is_complete {
+            for (group, obsolete) in missing {
+                if !LEFT_OUT.contains(&group.thing()) {
+                    self.change(tx, writing, Vec::new(), obsolete, &mut changes)?;
+                }
+            }
+        }
+        Ok(changes)
+    }
+
+    /// Returns the values that the record lacks and that the last import did not bring either. It
+    /// refuses one that exceeds the limits.
+    fn select_new_values(
+        &mut self,
+        tx: &Tx<'_>,
+        writing: &mut Writing<'_>,
+        fields: Vec<(FieldName, Value)>,
+    ) -> StepResult<Vec<(FieldName, Value)>> {
+        let mut new_values = Vec::new();
+        for (name, value) in fields {
+            let was_imported = writing.was_brought(tx, &name, &value)?;
+            if self.dry_run
+                && let Some(stored) = writing.value(tx, &name)?
+            {
+                let compared = self.done.view.compared.entry(name.clone()).or_default();
+                compared.known += 1;
+                if !was_imported && stored != value {
+                    compared.replaced += 1;
+                    compared.example.get_or_insert((stored, value.clone()));
+                }
+            }
+
+            if was_imported {
+                continue;
+            }
+            if writing.holds(tx, &name, &value)? {
+                writing.note_brought(tx, &name, &value);
+                continue;
+            }
+            new_values.push(check_value(writing.record, name, value)?);
+        }
+        Ok(new_values)
+    }
+
+    /// Whether an item can take the fast path: its record never existed, its fields need no
+    /// arranging, and nobody has to be notified of it.
     fn may_write_whole(
         &mut self,
         tx: &Tx<'_>,
@@ -383,7 +468,7 @@ impl Import {
             && !self.holders.follow_new(tx, item)?)
     }
 
-    /// Writes such a record without a path or an event for each field.
+    /// The fast path, which inserts a new record without a path or an event for each field.
     fn write_whole(
         &mut self,
         tx: &mut Tx<'_>,
@@ -393,15 +478,15 @@ impl Import {
         let name = self.listed_name(&item);
         let Settled { kind, tag } = settled;
         let ImportItem { record, fields, .. } = item;
-        let checked = |(name, value): (FieldName, Value)| match value.checked() {
-            Ok(value) => Ok((name, value)),
-            Err(error) => Err(Refusal::bad_value(&record.field(name).to_string(), &error)),
-        };
-        let fields = fields.into_iter().map(checked).collect::<Result<_, _>>()?;
+        let fields = fields
+            .into_iter()
+            .map(|(name, value)| check_value(&record, name, value))
+            .collect::<Result<_, _>>()?;
+
         if !self.dry_run {
-            let more = record::insert(tx, kind, tag, &record, fields, &self.source)?;
-            self.added.records += more.records;
-            self.added.fields += more.fields;
+            let added = record::insert(tx, kind, tag, &record, fields, &self.source)?;
+            self.added.records += added.records;
+            self.added.fields += added.fields;
             self.wrote.push(Wrote {
                 kind,
                 record: tag,
@@ -419,11 +504,12 @@ impl Import {
         })
     }
 
-    /// The item's display name, if the answer still has room for it.
+    /// The item's display name, unless the answer's list of records is full.
     fn listed_name(&self, item: &ImportItem) -> Option<String> {
-        (self.done.view.brought.len() < BROUGHT_MAX)
-            .then(|| name_of(item))
-            .flatten()
+        if self.done.view.brought.len() >= BROUGHT_MAX {
+            return None;
+        }
+        name_of(item)
     }
 
     /// Writes and removes the fields of one group, unless one of them is lent and consent is
@@ -432,39 +518,20 @@ impl Import {
         &mut self,
         tx: &mut Tx<'_>,
         writing: &mut Writing<'_>,
-        news: Vec<(FieldName, Value)>,
-        gone: Vec<FieldName>,
+        new_values: Vec<(FieldName, Value)>,
+        obsolete: Vec<FieldName>,
         changes: &mut FieldChanges,
     ) -> StepResult<()> {
-        if news.is_empty() && gone.is_empty() {
+        if new_values.is_empty() && obsolete.is_empty() {
             return Ok(());
         }
 
         // A record that never existed cannot be lent.
-        if self.consent == Consent::Missing
-            && (!writing.is_new || self.tombstones == Tombstones::Some)
-        {
-            let mut held = Vec::new();
-            let all = news
-                .iter()
-                .map(|(name, value)| (name, Some(value)))
-                .chain(gone.iter().map(|name| (name, None)));
-            for (name, then) in all {
-                let path = writing.record.field(name.clone());
-                let has_value = writing.place(name).is_ok();
-                for peer in self.holders.named(tx, &path, has_value, HELD_BACK_MAX)? {
-                    let now = writing.value(tx, name)?;
-                    held.push(HeldBackView {
-                        path: path.clone(),
-                        peer,
-                        now,
-                        then: then.cloned(),
-                    });
-                }
-            }
-
-            if !held.is_empty() {
-                hold_back(&mut self.done.view, held);
+        let may_be_lent = !writing.is_new || self.tombstones == Tombstones::Some;
+        if self.consent == Consent::Missing && may_be_lent {
+            let lent_changes = self.find_lent_changes(tx, writing, &new_values, &obsolete)?;
+            if !lent_changes.is_empty() {
+                hold_back(&mut self.done.view, lent_changes);
                 return Ok(());
             }
         }
@@ -474,7 +541,7 @@ impl Import {
             return Ok(());
         }
 
-        for name in gone {
+        for name in obsolete {
             if let Some(removed) = writing.retire(tx, &name)? {
                 changes
                     .fields
@@ -483,22 +550,52 @@ impl Import {
             }
         }
 
-        for (name, value) in news {
+        for (name, value) in new_values {
             if !writing.is_new {
                 changes.fields.push(writing.change_of(tx, &name));
             }
-            self.done
-                .written
-                .push(writing.write(tx, &name, value, &self.source)?);
+            let written = writing.write(tx, &name, value, &self.source)?;
+            self.done.written.push(written);
         }
         Ok(())
     }
 
+    /// Lists each of these changes once for every peer that would see it.
+    fn find_lent_changes(
+        &mut self,
+        tx: &Tx<'_>,
+        writing: &Writing<'_>,
+        new_values: &[(FieldName, Value)],
+        obsolete: &[FieldName],
+    ) -> StepResult<Vec<HeldBackView>> {
+        let writes = new_values.iter().map(|(name, value)| (name, Some(value)));
+        let removals = obsolete.iter().map(|name| (name, None));
+
+        let mut lent_changes = Vec::new();
+        for (name, new_value) in writes.chain(removals) {
+            let path = writing.record.field(name.clone());
+            let field = if writing.place(name).is_ok() {
+                FieldIs::Existing
+            } else {
+                FieldIs::New
+            };
+            for peer in self.holders.named(tx, &path, field, HELD_BACK_MAX)? {
+                lent_changes.push(HeldBackView {
+                    path: path.clone(),
+                    peer,
+                    now: writing.value(tx, name)?,
+                    then: new_value.cloned(),
+                });
+            }
+        }
+        Ok(lent_changes)
+    }
+
     /// Counts an imported record, and lists it if it is new or changed.
-    pub fn count(&mut self, taken: Taken) {
+    pub fn count(&mut self, result: Taken) {
         let view = &mut self.done.view;
         view.counts.records += 1;
-        match taken.outcome {
+        match result.outcome {
             ImportOutcome::New => view.counts.new += 1,
             ImportOutcome::Changed => view.counts.changed += 1,
             ImportOutcome::Unchanged => {
@@ -507,11 +604,11 @@ impl Import {
             }
         }
 
-        let is_new = taken.outcome == ImportOutcome::New;
+        let is_new = result.outcome == ImportOutcome::New;
         if view.brought.len() < BROUGHT_MAX {
             view.brought.push(BroughtView {
-                record: taken.record,
-                name: taken.name,
+                record: result.record,
+                name: result.name,
                 is_new,
             });
         }
@@ -519,6 +616,9 @@ impl Import {
 
     /// Updates the counts and records the writes for undoing. Call it after the last item of the
     /// step.
+    ///
+    /// # Errors
+    /// `StoreFault` if the store fails or is damaged.
     pub fn finish(self, tx: &mut Tx<'_>) -> StoreResult<Imported> {
         add(tx, self.added)?;
         if let Some(import) = self.import
@@ -535,8 +635,10 @@ impl Import {
     }
 }
 
+/// The changes to one record.
 #[derive(Default)]
 struct FieldChanges {
+    /// Whether anything changes. `fields` does not show that for a new record or in a dry run.
     any: bool,
     fields: Vec<FieldChange>,
 }
@@ -545,6 +647,26 @@ fn own_card() -> RecordPath {
     RecordPath {
         kind: Kind::parse("contact").expect("a name"),
         id: RecordId::parse("me").expect("an id"),
+    }
+}
+
+/// Resolves whom an item says that it is about, if it names anybody.
+fn read_subject(tx: &Tx<'_>, item: &ImportItem) -> StepResult<Option<Whose>> {
+    match &item.about {
+        Some(name) => Ok(Some(about::read(tx, name, about::Origin::File)?)),
+        None => Ok(None),
+    }
+}
+
+/// Returns a field unchanged, unless its value exceeds the limits.
+fn check_value(
+    record: &RecordPath,
+    name: FieldName,
+    value: Value,
+) -> Result<(FieldName, Value), Refusal> {
+    match value.checked() {
+        Ok(value) => Ok((name, value)),
+        Err(error) => Err(Refusal::bad_value(&record.field(name).to_string(), &error)),
     }
 }
 
@@ -567,6 +689,7 @@ fn hold_back(view: &mut ImportedView, held: Vec<HeldBackView>) {
     }
 }
 
+/// The first half of a record's tag, which is enough to tell the records of one import apart.
 fn short(record: [u8; 16]) -> u64 {
     let (half, _) = record
         .split_first_chunk::<8>()
@@ -576,20 +699,20 @@ fn short(record: [u8; 16]) -> u64 {
 
 /// The item's display name, made from the key fields of its kind.
 fn name_of(item: &ImportItem) -> Option<String> {
-    let value = |wanted: &FieldName| {
-        item.fields
-            .iter()
-            .find(|(name, _)| name == wanted)
-            .map(|(_, value)| value.to_string())
+    let text_of = |field: &FieldName| {
+        let (_, value) = item.fields.iter().find(|(name, _)| name == field)?;
+        Some(value.to_string())
     };
-    let named = |key: &Vec<FieldName>| key.iter().map(value).collect::<Option<Vec<_>>>();
-    Schema::of(&item.record.kind)?
-        .key
+
+    // The first key of which the item has all fields is used.
+    let keys = &Schema::of(&item.record.kind)?.key;
+    let parts: Vec<String> = keys
         .iter()
-        .find_map(named)
-        .map(|parts| parts.join(" "))
+        .find_map(|key| key.iter().map(text_of).collect())?;
+    Some(parts.join(" "))
 }
 
+/// The stored record that an item is about to change.
 struct Standing<'a, 't> {
     tx: &'a Tx<'t>,
     writing: &'a Writing<'a>,
@@ -611,32 +734,28 @@ impl ExistingRecord for Standing<'_, '_> {
     }
 
     fn is_typed(&self, name: &FieldName) -> StoreResult<bool> {
-        let Ok(place) = self.writing.place(name) else {
+        let Ok(index) = self.writing.place(name) else {
             return Ok(false);
         };
-        let was_brought = self
-            .writing
-            .brought
-            .as_ref()
-            .and_then(|brought| brought.of(self.tx, name))
-            .is_some();
-        Ok(self.writing.row.fields[place].source == SOURCE_TYPED && !was_brought)
+        let was_imported = self.writing.imported_digest(self.tx, name).is_some();
+        Ok(self.writing.row.fields[index].source == SOURCE_TYPED && !was_imported)
     }
 }
 
 impl Writing<'_> {
+    /// The digest of the value that the last import brought to this field.
+    fn imported_digest(&self, tx: &Tx<'_>, name: &FieldName) -> Option<[u8; 8]> {
+        self.brought.as_ref()?.of(tx, name)
+    }
+
     /// Whether the last import that knew this field brought this value.
     fn was_brought(&self, tx: &Tx<'_>, name: &FieldName, value: &Value) -> StoreResult<bool> {
-        if let Some(digest) = self
-            .brought
-            .as_ref()
-            .and_then(|brought| brought.of(tx, name))
-        {
+        if let Some(digest) = self.imported_digest(tx, name) {
             return Ok(digest == tx.value_tag(value));
         }
         match self.place(name) {
-            Ok(place) if self.row.fields[place].source != SOURCE_TYPED => {
-                self.is_at(tx, place, value)
+            Ok(index) if self.row.fields[index].source != SOURCE_TYPED => {
+                self.is_at(tx, index, value)
             }
             _ => Ok(false),
         }
@@ -644,60 +763,48 @@ impl Writing<'_> {
 
     /// Remembers that the file brought a value that the person had typed.
     fn note_brought(&mut self, tx: &Tx<'_>, name: &FieldName, value: &Value) {
-        if let Some(brought) = &mut self.brought {
-            brought.note(tx, name, value);
+        if let Some(digests) = &mut self.brought {
+            digests.note(tx, name, value);
         }
     }
 
-    /// The fields that earlier files of this type wrote and these slots lack, by place. Typed
+    /// The fields that earlier files of this type wrote and these groups lack, by group. Typed
     /// fields are left out.
-    fn left_by(&self, slots: &[Slot], source: &str) -> BTreeMap<Place, Vec<FieldName>> {
-        let mut left: BTreeMap<Place, Vec<FieldName>> = BTreeMap::new();
+    fn left_by(&self, groups: &[Slot], source: &str) -> BTreeMap<Place, Vec<FieldName>> {
+        let mut missing: BTreeMap<Place, Vec<FieldName>> = BTreeMap::new();
         if !places::has_lists(&self.record.kind) {
-            return left;
+            return missing;
         }
 
-        let ending = |source: &str| {
-            source
-                .rsplit_once('.')
-                .map(|(_, ending)| ending.to_lowercase())
-        };
-        let named: BTreeSet<&FieldName> = slots
+        let in_item: BTreeSet<&FieldName> = groups
             .iter()
-            .flat_map(|slot| &slot.fields)
+            .flat_map(|group| &group.fields)
             .map(|(name, _)| name)
             .collect();
-
-        for field in self
-            .row
-            .fields
-            .iter()
-            .filter(|field| field.source != SOURCE_TYPED)
-        {
-            if !named.contains(&field.name) && ending(&field.source) == ending(source) {
-                left.entry(Place::of(&self.record.kind, &field.name))
-                    .or_default()
-                    .push(field.name.clone());
+        for field in &self.row.fields {
+            let is_from_same_type = field.source != SOURCE_TYPED
+                && file_extension(&field.source) == file_extension(source);
+            if is_from_same_type && !in_item.contains(&field.name) {
+                let group = Place::of(&self.record.kind, &field.name);
+                missing.entry(group).or_default().push(field.name.clone());
             }
         }
-        left
+        missing
     }
 
     /// The data needed to undo a change of this field.
     fn change_of(&self, tx: &Tx<'_>, name: &FieldName) -> FieldChange {
-        let before = self
-            .place(name)
-            .ok()
-            .map(|place| self.row.fields[place].version);
-        let brought = self
-            .brought
-            .as_ref()
-            .and_then(|brought| brought.of(tx, name));
+        let index = self.place(name).ok();
         FieldChange {
             field: tx.field_tag(name),
-            before,
-            brought,
+            before: index.map(|index| self.row.fields[index].version),
+            brought: self.imported_digest(tx, name),
             gone: false,
         }
     }
+}
+
+fn file_extension(source: &str) -> Option<String> {
+    let (_, extension) = source.rsplit_once('.')?;
+    Some(extension.to_lowercase())
 }

@@ -10,7 +10,7 @@ use crate::step::{
 };
 
 /// Nothing reads the rows of these tables, so a home that has any would seem to have lost records,
-/// logs or loans.
+/// logs or grants.
 const RETIRED: [Table; 3] = [Table::Records, Table::Identities, Table::LogIds];
 
 /// Fails with [`StoreFault::Older`] unless all rows are in the current layout.

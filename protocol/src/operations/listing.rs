@@ -1,7 +1,8 @@
-//! Keeps a company's feed up to date with all that is not a loan: relationships, requests and
+//! Keeps a company's feed up to date with all that is not a grant: relationships, requests and
 //! leases.
 //!
-//! It looks at what a step wrote, so that no writer of these rows has to remember the feed.
+//! It examines what a step wrote, so that the code that writes these rows need not maintain the
+//! feed.
 
 use std::collections::BTreeSet;
 
@@ -12,7 +13,7 @@ use crate::{
         about,
         case::{Case, Shelf},
         log,
-        relationship::Relationship,
+        relationship::{Freeze, Relationship},
     },
     sharing::{
         ask::Ask,
@@ -35,24 +36,23 @@ pub(crate) fn take_up(tx: &mut Tx<'_>) -> StoreResult<()> {
     match Head::find(tx)? {
         None => {
             Head::default().begin_era(tx);
-            for peer in Relationship::all(tx)?
-                .iter()
-                .filter(|peer| peer.state != PeerState::Pending)
-            {
-                feed::list(tx, peer.id)?;
-                plan_renewal(tx, peer)?;
+            for peer in Relationship::all(tx)? {
+                if peer.state != PeerState::Pending {
+                    feed::list(tx, peer.id)?;
+                    plan_renewal(tx, &peer)?;
+                }
             }
         }
-        // This home may be an older copy. If it handed out the same positions again, a system would
+        // This home may be an older copy. If it issued the same positions again, a system would
         // confirm purges that it never saw. So positions begin from the clock, which no node
         // outruns at a million changes a second.
         Some(mut head) if !System::all(tx)?.is_empty() => {
-            head.last.position = head.last.position.max(
-                tx.wall()
-                    .as_millis()
-                    .saturating_mul(1_000)
-                    .min(u64::MAX / 2),
-            );
+            let clock_micros = tx
+                .wall()
+                .as_millis()
+                .saturating_mul(1_000)
+                .min(u64::MAX / 2);
+            head.last.position = head.last.position.max(clock_micros);
             head.save(tx);
         }
         Some(_) => {}
@@ -65,28 +65,24 @@ pub(crate) fn restored(tx: &mut Tx<'_>) -> StoreResult<()> {
     if let Some(head) = Head::find(tx)? {
         head.begin_era(tx);
     }
-    System::all(tx)?
-        .into_iter()
-        .for_each(|system| system.begin_again(tx));
+    for system in System::all(tx)? {
+        system.begin_again(tx);
+    }
     Ok(())
 }
 
-/// Ends a step: moves the customers whom it changed.
+/// Ends a step: moves the customers whom it changed to the end of the feed.
 pub(crate) fn follow(tx: &mut Tx<'_>) -> StoreResult<()> {
-    if tx.written().0 == 0 || !about::is_companys(tx)? {
+    let (rows_written, _) = tx.written();
+    if rows_written == 0 || !about::is_companys(tx)? {
         return Ok(());
     }
 
-    let shelves = [Request::prefix(Shelf::Open), Proposal::prefix(Shelf::Open)];
-    let is_request = |key: &Key| {
-        shelves
-            .iter()
-            .any(|shelf| key.as_bytes().starts_with(shelf.as_bytes()))
-    };
     let mut changed = BTreeSet::new();
-    let mut heard = BTreeSet::new();
-    for (key, is_put) in Vec::from_iter(tx.written_keys()) {
-        let person = RelationshipId::from_bytes(key.sixteen(0));
+    let mut may_be_renewed = BTreeSet::new();
+    let written: Vec<_> = tx.written_keys().collect();
+    for (key, is_put) in written {
+        let person = key.relationship_id();
         match Table::of(key.as_bytes()) {
             Some(Table::Relationships) if tx.is_changed(&key)? => follow_state(tx, &key, person)?,
             Some(Table::Chosen) if key == Key::chosen(person) && tx.is_changed(&key)? => {
@@ -95,39 +91,35 @@ pub(crate) fn follow(tx: &mut Tx<'_>) -> StoreResult<()> {
             Some(Table::Incarnations | Table::Overdue) if is_put && tx.is_changed(&key)? => {
                 changed.insert(person);
             }
-            Some(Table::Cases) if is_request(&key) && tx.is_changed(&key)? => {
+            Some(Table::Cases) if is_open_request(&key) && tx.is_changed(&key)? => {
                 changed.insert(RelationshipId::from_bytes(key.sixteen(2)));
             }
             Some(Table::Asks) if tx.is_changed(&key)? => {
                 let ask = tx.get::<Ask>(&key)?.or(tx.before(&key)?);
-                changed.extend(
-                    ask.filter(|ask| ask.direction == AskDirection::In)
-                        .map(|_| person),
-                );
+                if ask.is_some_and(|ask| ask.direction == AskDirection::In) {
+                    changed.insert(person);
+                }
             }
             Some(Table::TheirLogs | Table::Listed) if tx.is_changed(&key)? => {
-                heard.insert(person);
+                may_be_renewed.insert(person);
             }
             _ => {}
         }
     }
 
-    for person in changed.union(&heard) {
+    for person in changed.union(&may_be_renewed) {
         let listed = tx.get::<Listed>(&Key::listed(*person))?;
         let (Some(listed), Some(peer)) = (listed, Relationship::find(tx, *person)?) else {
             continue;
         };
 
-        let head_at = log::theirs(tx, &peer)?.head.map(|head| head.at);
-        if changed.contains(person)
-            || listed
-                .renewed_from
-                .zip(head_at)
-                .is_some_and(|(from, at)| from <= at)
-        {
+        let is_renewed = match (listed.renewed_from, log::theirs(tx, &peer)?.head) {
+            (Some(from), Some(head)) => from <= head.at,
+            _ => false,
+        };
+        if changed.contains(person) || is_renewed {
             feed::moved(tx, *person)?;
         }
-
         if tx.is_changed(&Key::listed(*person))? {
             plan_renewal(tx, &peer)?;
         }
@@ -135,30 +127,59 @@ pub(crate) fn follow(tx: &mut Tx<'_>) -> StoreResult<()> {
     Ok(())
 }
 
-fn follow_state(tx: &mut Tx<'_>, key: &Key, person: RelationshipId) -> StoreResult<()> {
-    let now = tx.wall();
-    let standing = |row: Option<Relationship>| {
-        let row = row.filter(|row| row.state != PeerState::Pending);
-        row.map(|row| {
-            (
-                row.state,
-                row.frozen,
-                row.doubts.paused_until,
-                row.doubts.shown(now).count(),
-                row.petname,
-            )
-        })
-    };
+/// Whether this is the key of an open rights request or proposal.
+fn is_open_request(key: &Key) -> bool {
+    let is_under = |prefix: Key| key.as_bytes().starts_with(prefix.as_bytes());
+    is_under(Request::prefix(Shelf::Open)) || is_under(Proposal::prefix(Shelf::Open))
+}
 
-    match (standing(tx.before(key)?), standing(tx.get(key)?)) {
-        (before, now) if before == now => return Ok(()),
+/// What the feed shows of a relationship.
+#[derive(PartialEq)]
+struct ShownState {
+    state: PeerState,
+    frozen: Option<Freeze>,
+    paused_until: Option<Timestamp>,
+    doubt_count: usize,
+    petname: String,
+}
+
+impl ShownState {
+    /// `None` unless the relationship exists and is confirmed.
+    fn from_row(row: Option<Relationship>, now: Timestamp) -> Option<Self> {
+        let row = row.filter(|row| row.state != PeerState::Pending)?;
+        Some(Self {
+            state: row.state,
+            frozen: row.frozen,
+            paused_until: row.doubts.paused_until,
+            doubt_count: row.doubts.shown(now).count(),
+            petname: row.petname,
+        })
+    }
+}
+
+/// Reports that a customer joined, left or changed, if the step changed what the feed shows of the
+/// relationship.
+fn follow_state(tx: &mut Tx<'_>, key: &Key, person: RelationshipId) -> StoreResult<()> {
+    let old = ShownState::from_row(tx.before(key)?, tx.wall());
+    let new = ShownState::from_row(tx.get(key)?, tx.wall());
+    if old == new {
+        return Ok(());
+    }
+
+    match (old, new) {
         (None, _) => feed::did(tx, person, ActivityKind::Joined, Vec::new())?,
-        (Some((before, ..)), Some((PeerState::Closed, ..))) if before != PeerState::Closed => {
+        (Some(old), Some(new))
+            if old.state != PeerState::Closed && new.state == PeerState::Closed =>
+        {
             feed::did(tx, person, ActivityKind::Left, Vec::new())?;
         }
         _ => feed::moved(tx, person)?,
     }
-    Relationship::find(tx, person)?.map_or(Ok(()), |peer| plan_renewal(tx, &peer))
+
+    if let Some(peer) = Relationship::find(tx, person)? {
+        plan_renewal(tx, &peer)?;
+    }
+    Ok(())
 }
 
 /// Notes from when a new head moves a customer: after a third of the shortest lease. A lender
@@ -175,17 +196,18 @@ fn plan_renewal(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
         .filter_map(Grant::lease)
         .min();
     let head = log::theirs(tx, peer)?.head;
-    let renewed_from = shortest
-        .map(|lease| head.map_or(Timestamp::from_millis(0), |head| head.at.after(lease / 3)));
+    let renewed_from = match (shortest, head) {
+        (Some(lease), Some(head)) => Some(head.at.after(lease / 3)),
+        (Some(_), None) => Some(Timestamp::from_millis(0)),
+        (None, _) => None,
+    };
 
     if renewed_from != listed.renewed_from {
-        tx.put(
-            &Key::listed(peer.id),
-            &Listed {
-                renewed_from,
-                ..listed
-            },
-        );
+        let updated = Listed {
+            renewed_from,
+            ..listed
+        };
+        tx.put(&Key::listed(peer.id), &updated);
     }
     Ok(())
 }

@@ -2,10 +2,10 @@
 //! out the rest.
 //!
 //! Gifts that the person never accepted are always left out. If the rest is still too large, the
-//! heaviest [`Part`] of any peer goes, and then the next, until it fits. Relationships, the
-//! positions of their logs, her own grants and all that she typed or imported always stay. So a
-//! home that is restored from these rows reconnects and takes back like any other, and its peers
-//! resend what is still open.
+//! largest part of any peer's data is left out too, and then the next, until it fits.
+//! Relationships, the positions of their logs, her own grants and all that she typed or imported
+//! always stay. So a home that is restored from these rows reconnects and revokes like any other,
+//! and its peers resend what is still open.
 //!
 //! The home itself is not changed: the deletions are made in a transaction that is never committed.
 
@@ -72,31 +72,33 @@ enum Part {
 ///
 /// It reads all that is stored, so its time grows with what peers have sent. It is one step, since
 /// a backup is of one moment and the store keeps no snapshot between steps.
+///
+/// # Errors
+/// A fault of the store.
 pub fn prune(tx: &mut Tx<'_>, max_bytes: usize) -> StepResult<Option<Pruned>> {
     let (home, _) = tx.snapshot();
     let peers = Relationship::all(tx)?;
-    let given = gifts::by_giver(tx, &answers(tx)?)?;
-    let of = |peer: &Relationship| given.get(&peer.id).map_or(&[][..], Vec::as_slice);
+    let gifts_by_giver = gifts::by_giver(tx, &answers(tx)?)?;
+    let gifts_of =
+        |peer: &Relationship| gifts_by_giver.get(&peer.id).map_or(&[][..], Vec::as_slice);
 
     let mut writes = trial(tx, home, |tx| {
-        given
-            .values()
-            .flatten()
-            .try_for_each(|record| gifts::drop_unaccepted(tx, record))
+        for record in gifts_by_giver.values().flatten() {
+            gifts::drop_unaccepted(tx, record)?;
+        }
+        Ok(())
     })?;
-    let mut read_bytes = 0;
-    visit(home, &[], |key, value| {
-        read_bytes += row_bytes(&key, &value)
-    })?;
+    let read_bytes = total_bytes(home)?;
     let mut size_bytes = read_bytes.saturating_add_signed(growth_bytes(home, &writes)?);
 
+    // Each part is measured by itself, to leave out those that save the most first.
     let mut parts = Vec::new();
     if size_bytes > max_bytes {
         let view = Overlay::new(home, &writes);
         for peer in &peers {
             for part in [Part::History, Part::Messages, Part::Cases, Part::Gifts] {
-                let without = trial(tx, &view, |tx| part.leave_out(tx, peer, of(peer)))?;
-                parts.push((growth_bytes(&view, &without)?, peer, part));
+                let deletions = trial(tx, &view, |tx| part.leave_out(tx, peer, gifts_of(peer)))?;
+                parts.push((growth_bytes(&view, &deletions)?, peer, part));
             }
         }
     }
@@ -108,14 +110,16 @@ pub fn prune(tx: &mut Tx<'_>, max_bytes: usize) -> StepResult<Option<Pruned>> {
         if size_bytes <= max_bytes {
             break;
         }
+
         // Two givers' records can share a pack, so the part is worked out again on top of the
         // earlier ones.
         let view = Overlay::new(home, &writes);
-        let without = trial(tx, &view, |tx| part.leave_out(tx, peer, of(peer)))?;
-        size_bytes = size_bytes.saturating_add_signed(growth_bytes(&view, &without)?);
-        writes.append(without);
+        let deletions = trial(tx, &view, |tx| part.leave_out(tx, peer, gifts_of(peer)))?;
+        size_bytes = size_bytes.saturating_add_signed(growth_bytes(&view, &deletions)?);
+        writes.append(deletions);
         shortened.insert(peer.petname.clone());
     }
+
     if size_bytes > max_bytes {
         return Ok(None);
     }
@@ -127,6 +131,7 @@ pub fn prune(tx: &mut Tx<'_>, max_bytes: usize) -> StepResult<Option<Pruned>> {
 }
 
 impl Part {
+    /// Deletes this part of a peer's data. `given` are the records that the peer gave.
     fn leave_out(
         self,
         tx: &mut Tx<'_>,
@@ -150,6 +155,8 @@ impl Part {
     }
 }
 
+/// Deletes all but the newest entries of a relationship's logs, with its backlog and its reports of
+/// uses.
 fn drop_history(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
     let own = log::own(tx, peer)?;
     let theirs = log::theirs(tx, peer)?;
@@ -157,45 +164,44 @@ fn drop_history(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
         (own.log, own.next, LOG_TAIL_BYTES),
         (theirs.log, theirs.next, LOG_TAIL_BYTES),
     ];
-    logs.extend(
-        incarnation::former(tx, peer)?
-            .iter()
-            .map(|former| (former.log, former.next, 0)),
-    );
+    for former in incarnation::former(tx, peer)? {
+        logs.push((former.log, former.next, 0));
+    }
 
-    for (log, next, kept_bytes) in logs {
+    for (log, next, tail_bytes) in logs {
         let log = peer.id.scope(log);
-        pruned::prune(tx, log, next, kept_bytes)?;
+        pruned::prune(tx, log, next, tail_bytes)?;
+
         // One proof of a fork is enough.
-        for proof in tx
-            .keys(&Key::table(Table::ForkProofs).and(log.as_bytes()))?
-            .iter()
-            .skip(1)
-        {
+        let proofs = tx.keys(&Key::table(Table::ForkProofs).and(log.as_bytes()))?;
+        for proof in proofs.iter().skip(1) {
             tx.delete(proof);
         }
     }
+
     Backlog::of(tx, peer.id)?.remove(tx, |_| true)?;
     clear(tx, &Key::use_reports_of(peer.id))
 }
 
+/// Deletes a peer's asks that got no grant.
 fn drop_asks(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
-    for ask in Ask::with(tx, peer)?
-        .iter()
-        .filter(|ask| !ask.is_ours() && ask.grant.is_none())
-    {
-        delete_case(tx, ask, ask.shown.into());
+    for ask in Ask::with(tx, peer)? {
+        if !ask.is_ours() && ask.grant.is_none() {
+            delete_case(tx, &ask, ask.shown.into());
+        }
     }
     Ok(())
 }
 
+/// Deletes the grants that we hold of a peer, with their keys, cells, uses and purges.
 fn drop_held_grants(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
-    for grant in Grant::with(tx, peer)?
-        .iter()
-        .filter(|grant| !grant.is_ours())
-    {
-        delete_case(tx, grant, grant.shown.into());
-        forget_end(tx, grant);
+    for grant in Grant::with(tx, peer)? {
+        if grant.is_ours() {
+            continue;
+        }
+
+        delete_case(tx, &grant, grant.shown.into());
+        forget_end(tx, &grant);
         for table in [Table::FieldKeys, Table::Cells] {
             clear(tx, &Key::table(table).and(grant.scoped().as_bytes()))?;
         }
@@ -213,13 +219,14 @@ fn drop_held_grants(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
     Ok(())
 }
 
-fn delete_case<C: Case>(tx: &mut Tx<'_>, case: &C, shown: [u8; 16]) {
+/// Deletes a case's row, whether it is open or ended, and the index entry of the id that users see.
+fn delete_case<C: Case>(tx: &mut Tx<'_>, case: &C, shown_id: [u8; 16]) {
     let (peer, id) = case.key();
     let id: [u8; 16] = id.into();
     for shelf in [Shelf::Open, Shelf::Ended] {
         tx.delete(&C::prefix(shelf).and(peer.as_bytes()).and(&id));
     }
-    tx.delete(&C::prefix(Shelf::Ids).and(&shown));
+    tx.delete(&C::prefix(Shelf::Ids).and(&shown_id));
 }
 
 /// The peer that answers each of our rights requests, by the id under which the answer's values are
@@ -227,10 +234,8 @@ fn delete_case<C: Case>(tx: &mut Tx<'_>, case: &C, shown: [u8; 16]) {
 fn answers(tx: &Tx<'_>) -> StoreResult<BTreeMap<[u8; 16], RelationshipId>> {
     let mut answers = BTreeMap::new();
     for (peer, request) in Request::all(tx)?.iter().map(Case::key) {
-        answers.insert(
-            *peer.scope(GrantId::from_bytes(request.into())).as_bytes(),
-            peer,
-        );
+        let scoped = peer.scope(GrantId::from_bytes(request.into()));
+        answers.insert(*scoped.as_bytes(), peer);
     }
     Ok(answers)
 }
@@ -244,7 +249,8 @@ fn trial(
     let (_, vault) = tx.snapshot();
     let mut scratch = Tx::new(view, vault, &mut *tx.rng, tx.now);
     work(&mut scratch)?;
-    Ok(scratch.finish().0)
+    let (writes, _) = scratch.finish();
+    Ok(writes)
 }
 
 /// Deletes the rows under a prefix, which may be too many to hold in memory.
@@ -255,20 +261,30 @@ fn clear(tx: &mut Tx<'_>, prefix: &Key) -> StoreResult<()> {
     })
 }
 
+/// Calls `visit` with the key and the value of each row under a prefix, reading a page at a time.
 fn visit(
     view: &dyn View,
     prefix: &[u8],
-    mut each: impl FnMut(Vec<u8>, Vec<u8>),
+    mut visit: impl FnMut(Vec<u8>, Vec<u8>),
 ) -> StoreResult<()> {
-    let mut after = None::<Vec<u8>>;
+    let mut after: Option<Vec<u8>> = None;
     loop {
         let rows = view.scan(prefix, after.as_deref(), ROWS_AT_ONCE)?;
         let Some((last, _)) = rows.last() else {
             return Ok(());
         };
         after = Some(last.clone());
-        rows.into_iter().for_each(|(key, value)| each(key, value));
+        for (key, value) in rows {
+            visit(key, value);
+        }
     }
+}
+
+/// The size of a backup of all rows.
+fn total_bytes(view: &dyn View) -> StoreResult<usize> {
+    let mut total = 0;
+    visit(view, &[], |key, value| total += row_bytes(&key, &value))?;
+    Ok(total)
 }
 
 fn row_bytes(key: &[u8], value: &[u8]) -> usize {
@@ -279,11 +295,9 @@ fn row_bytes(key: &[u8], value: &[u8]) -> usize {
 fn growth_bytes(view: &dyn View, writes: &Batch) -> StoreResult<isize> {
     let mut growth = 0;
     for (key, value) in writes.writes() {
-        growth += value.map_or(0, |value| row_bytes(key, value)).cast_signed();
-        growth -= view
-            .get(key)?
-            .map_or(0, |former| row_bytes(key, &former))
-            .cast_signed();
+        let new_bytes = value.map_or(0, |value| row_bytes(key, value));
+        let old_bytes = view.get(key)?.map_or(0, |old| row_bytes(key, &old));
+        growth += new_bytes.cast_signed() - old_bytes.cast_signed();
     }
     Ok(growth)
 }

@@ -1,4 +1,4 @@
-//! Continues relationships in new logs after a restore from a backup (docs/PROTOCOL.md §7.2).
+//! Continues relationships in new logs after a restore from a backup (`docs/PROTOCOL.md` §7.2).
 //!
 //! ```text
 //! restored side                      the other side
@@ -55,6 +55,7 @@ use crate::{
     },
 };
 
+/// Whether an accepted offer changed the peer's log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Taken {
     /// The peer began a new log, or we learned of it only after our own restore.
@@ -64,7 +65,8 @@ pub(crate) enum Taken {
 }
 
 impl Incarnation {
-    /// Whether the peer has begun new logs more often than real restores could explain.
+    /// Whether the peer has begun new logs more often than real restores could explain, allowing
+    /// for `spare` more.
     fn is_too_often(&self, tx: &Tx<'_>, relationship: &Relationship, spare: u64) -> bool {
         u128::from(self.renewals)
             >= terms_since_pairing(tx, relationship) + u128::from(RESTORES_AHEAD_MAX + spare)
@@ -74,9 +76,10 @@ impl Incarnation {
     fn renew_own(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> StoreResult<()> {
         let own = log::own(tx, relationship)?;
         for key in tx.keys(&Key::flights_of(own.log))? {
+            let sequence = key.sequence();
             tx.delete(&Key::entry(
                 relationship.id.scope(own.log),
-                key.number(16),
+                sequence,
                 EntryPart::Payload,
             ));
             tx.delete(&key);
@@ -103,6 +106,7 @@ impl Incarnation {
         Ok(())
     }
 
+    /// Ends the peer's log, and begins the offered one.
     fn renew_theirs(
         &mut self,
         tx: &mut Tx<'_>,
@@ -127,20 +131,30 @@ fn may_begin_anew(relationship: &Relationship) -> bool {
     ) || relationship.is_contested()
 }
 
-/// The keys for our hello. A restored side has only the restore keys, and a side that was `refused`
-/// tries them too.
-pub fn keys_to_ask(tx: &Tx<'_>, relationship: &Relationship, refused: bool) -> StoreResult<KeySet> {
-    let may = may_begin_anew(relationship);
-    let incarnation =
-        Incarnation::of(tx, relationship)?.filter(|row| may && (row.waits || refused));
-    Ok(incarnation.map_or_else(
-        || relationship.speaking().duplicate(),
-        |row| row.keys(relationship),
-    ))
+/// The keys for our hello. A restored side has only the restore keys. Any other side uses them if
+/// `try_restore_keys` is set, as it does after a refusal.
+///
+/// # Errors
+/// `StoreFault` if the store fails or is damaged.
+pub fn keys_to_ask(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+    try_restore_keys: bool,
+) -> StoreResult<KeySet> {
+    if let Some(incarnation) = Incarnation::of(tx, relationship)?
+        && may_begin_anew(relationship)
+        && (incarnation.waits || try_restore_keys)
+    {
+        return Ok(incarnation.keys(relationship));
+    }
+    Ok(relationship.speaking().duplicate())
 }
 
-/// The keys for answering a hello of this generation. A restored side accepts only the restore keys
-/// until the peer has answered.
+/// The keys for answering a hello of this generation, or `None` if it is not to be answered. A
+/// restored side accepts only the restore keys until the peer has answered.
+///
+/// # Errors
+/// `StoreFault` if the store fails or is damaged.
 pub fn keys_to_answer(
     tx: &Tx<'_>,
     relationship: &Relationship,
@@ -167,7 +181,11 @@ pub struct Cursor {
 }
 
 /// Prepares one page of a restored home's relationships, before the node goes online. Returns the
-/// writes and the next cursor.
+/// writes and the next cursor. The caller starts without a cursor, commits each page, and stops
+/// when it gets none back.
+///
+/// # Errors
+/// `StoreFault` if the store fails, is damaged, or has a layout that this program does not read.
 pub fn begin(
     view: &dyn View,
     vault: &allod_crypto::Vault,
@@ -177,28 +195,16 @@ pub fn begin(
     cursor: Option<Cursor>,
 ) -> StoreResult<(Batch, Option<Cursor>)> {
     /// How many relationships one page has. Each writes one row per grant, and a few more.
-    const AT_ONCE: usize = 8;
-    let mut tx = Tx::new(view, vault, rng, now);
-    let (after, mut signer) =
-        cursor.map_or((None, None), |cursor| (Some(cursor.after), cursor.signer));
-    if after.is_none() {
-        crate::operations::layout::check(&tx)?;
-        // An invitation that was used after the backup must not be open again.
-        tx.delete_all(&Key::table(Table::Invitations))?;
-        crate::operations::listing::restored(&mut tx)?;
-        crate::exchanges::wishes::restored(&mut tx)?;
-        if kind == NodeKind::Vendor {
-            crate::operations::review::begin(&mut tx)?;
-            signer = Some(restore_key::draw(&mut tx)?);
-        }
-    }
+    const PAGE_SIZE: usize = 8;
 
-    let page = Relationship::page(&tx, after, AT_ONCE)?;
-    let next = if page.len() == AT_ONCE {
-        page.last().map(|relationship| relationship.id)
-    } else {
-        None
+    let mut tx = Tx::new(view, vault, rng, now);
+    let (after, signer) = match cursor {
+        Some(cursor) => (Some(cursor.after), cursor.signer),
+        None => (None, prepare_home(&mut tx, kind)?),
     };
+
+    let page = Relationship::page(&tx, after, PAGE_SIZE)?;
+    let next = page.get(PAGE_SIZE - 1).map(|last| last.id);
     for relationship in page {
         begin_one(&mut tx, relationship, kind, signer.as_ref()).map_err(StepError::into_fault)?;
     }
@@ -207,6 +213,23 @@ pub fn begin(
     Ok((writes, next.map(|after| Cursor { after, signer })))
 }
 
+/// Does what a restore needs once for the whole home. For a company, it returns the key that signs
+/// this restore.
+fn prepare_home(tx: &mut Tx<'_>, kind: NodeKind) -> StoreResult<Option<SigningIdentity>> {
+    crate::operations::layout::check(tx)?;
+    // An invitation that was used after the backup must not be open again.
+    tx.delete_all(&Key::table(Table::Invitations))?;
+    crate::operations::listing::restored(tx)?;
+    crate::exchanges::wishes::restored(tx)?;
+    if kind != NodeKind::Vendor {
+        return Ok(None);
+    }
+
+    crate::operations::review::begin(tx)?;
+    Ok(Some(restore_key::draw(tx)?))
+}
+
+/// Suspends a restored relationship, and begins its new log with our statement of what is open.
 fn begin_one(
     tx: &mut Tx<'_>,
     mut relationship: Relationship,
@@ -214,19 +237,20 @@ fn begin_one(
     signer: Option<&SigningIdentity>,
 ) -> StepResult<()> {
     let was_restored = relationship.state == PeerState::Restored;
-    let older = relationship.is_superseded();
+    let was_superseded = relationship.is_superseded();
     if relationship.state == PeerState::Pending {
         return Ok(relationship.erase(tx)?);
     }
 
-    // Another home may come from the same backup, and must share no box and no slot with this one.
+    // Another home may come from the same backup, and must share no mailbox and no slot with this
+    // one.
     relationship.renew_live_seed(tx.rng);
     relationship.save(tx);
     Recalls::change_slot_of(tx, relationship.id)?;
     tx.delete(&Key::postings(relationship.id));
 
     match relationship.state {
-        PeerState::Frozen if !older => return Ok(()),
+        PeerState::Frozen if !was_superseded => return Ok(()),
         PeerState::Closed => {}
         _ => relationship.state = PeerState::Restored,
     }
@@ -234,23 +258,27 @@ fn begin_one(
         relationship.freeze(tx, Freeze::WeAreOlder);
         return Ok(());
     };
-    if older {
+
+    if was_superseded {
         relationship.frozen = None;
     }
     incarnation.was_doubted =
-        relationship.doubts.paused_until.is_some() || was_restored && incarnation.was_doubted;
+        relationship.doubts.paused_until.is_some() || (was_restored && incarnation.was_doubted);
     relationship.doubts = Doubts::default();
     former_keys::FormerKeys::of(tx, relationship.id)?.expire(tx, relationship.id, Timestamp::NEVER);
-    let known = cases::statement(tx, relationship.id)?;
+
+    let statement = cases::statement(tx, relationship.id)?;
     incarnation.renew_own(tx, &relationship)?;
     incarnation.waits = true;
     incarnation.save(tx, relationship.id);
     forget_what_was_told(&mut relationship);
     relationship.save(tx);
-    beginning::write_restored(tx, &relationship, &known, signer)?;
+
+    beginning::write_restored(tx, &relationship, &statement, signer)?;
     if relationship.state == PeerState::Closed {
         log::append(tx, &relationship, &Closed {}, None)?;
     }
+
     if kind == NodeKind::Vendor && relationship.can_be_dialled() {
         tx.put(&Key::waiting(relationship.id), &PeerRef(relationship.id));
     }
@@ -262,9 +290,9 @@ fn forget_what_was_told(relationship: &mut Relationship) {
     relationship.rekey = None;
     relationship.met_older_copy = false;
     relationship.rekeyed_at = Timestamp::from_millis(0);
-    if let Some(told) = &mut relationship.told_profile {
-        told.addresses.clear();
-        told.name.clear();
+    if let Some(profile) = &mut relationship.told_profile {
+        profile.addresses.clear();
+        profile.name.clear();
     }
 }
 
@@ -277,20 +305,20 @@ pub(crate) fn offered(
     relationship: &mut Relationship,
     offer: &Offer,
 ) -> StepResult<Taken> {
-    let known = log::theirs(tx, relationship)?.log == offer.log;
-    if known && !waits(tx, relationship)? {
+    let is_known_log = log::theirs(tx, relationship)?.log == offer.log;
+    if is_known_log && !waits(tx, relationship)? {
         return Ok(Taken::Known);
     }
 
     let mut incarnation = Incarnation::of(tx, relationship)?.ok_or(Misbehaviour::NotAllowed)?;
     // The peer was restored too, and began this log before our backup. Its statement from then
     // still applies.
-    let again = if known {
+    let earlier_statement = if is_known_log {
         Some(stated(tx, relationship)?.ok_or(Misbehaviour::NotAllowed)?)
     } else {
         None
     };
-    if known {
+    if is_known_log {
         log::recover_their_chain(tx, relationship, offer)?;
     } else {
         let is_used = logs(tx, relationship)?
@@ -312,22 +340,25 @@ pub(crate) fn offered(
 
     incarnation.waits = false;
     relationship.doubts.objection = None;
-    let own = log::own(tx, relationship)?.log;
-    let mine = incarnation
+    let own_log = log::own(tx, relationship)?.log;
+    let own_chain = incarnation
         .offer
         .as_ref()
         .ok_or_else(|| StoreFault::damaged("a log's beginning is missing"))?;
-    take_keys(
-        tx,
-        relationship,
-        &incarnation,
-        (own, mine.bytes()),
-        (offer.log, &offer.chain),
-    )?;
+    let ours = LogStart {
+        log: own_log,
+        chain: own_chain.bytes(),
+    };
+    let theirs = LogStart {
+        log: offer.log,
+        chain: &offer.chain,
+    };
+    take_keys(tx, relationship, &incarnation, ours, theirs)?;
+
     incarnation.save(tx, relationship.id);
     forget_what_was_told(relationship);
     relationship.save(tx);
-    if let Some(statement) = again {
+    if let Some(statement) = earlier_statement {
         resumed(tx, relationship, &statement)?;
     }
     Ok(Taken::New)
@@ -345,23 +376,31 @@ pub(crate) fn may_be_repeated(
     Ok(began_it && is_resumed(tx, relationship)?)
 }
 
+/// A new log's id and its first chain value.
+struct LogStart<'a> {
+    log: LogId,
+    chain: &'a [u8; 32],
+}
+
 /// Replaces all session keys with those derived from the two new chains.
 fn take_keys(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
     incarnation: &Incarnation,
-    mine: (LogId, &[u8; 32]),
-    theirs: (LogId, &[u8; 32]),
+    ours: LogStart<'_>,
+    theirs: LogStart<'_>,
 ) -> StoreResult<()> {
     let (inviter, scanner) = match relationship.side {
-        Side::Inviter => (mine, theirs),
-        Side::Scanner => (theirs, mine),
+        Side::Inviter => (ours, theirs),
+        Side::Scanner => (theirs, ours),
     };
-    let context = [inviter.0.as_bytes().as_slice(), scanner.0.as_bytes()].concat();
-    let chain = |bytes: &[u8; 32]| ChainValue::from_bytes(*bytes);
+    let context = [inviter.log.as_bytes().as_slice(), scanner.log.as_bytes()].concat();
+    let inviter_chain = ChainValue::from_bytes(*inviter.chain);
+    let scanner_chain = ChainValue::from_bytes(*scanner.chain);
     let psk = relationship.restore_psk().key();
-    let keys = RelationshipSecret::resumed(&psk, &chain(inviter.1), &chain(scanner.1), &context)
-        .schedule();
+    let keys =
+        RelationshipSecret::resumed(&psk, &inviter_chain, &scanner_chain, &context).schedule();
+
     forget_routes(tx, relationship, u32::MAX)?;
     tx.put(&Key::route(incarnation.my_route), &PeerRef(relationship.id));
 

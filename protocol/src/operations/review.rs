@@ -21,30 +21,59 @@ use crate::{
     },
 };
 
-/// The word that names the list of systems in [`Approve`].
+/// The argument of [`Approve`] that names the list of systems.
 pub const SYSTEMS: &str = "systems";
-/// The word that names what the company gives and lends, such as its invoices.
+/// The argument of [`Approve`] that names what the company gives and lends, such as its invoices.
 pub const GIFTS: &str = "gifts";
-/// The word that names everything that waits.
+/// The argument of [`Approve`] that names everything that waits.
 pub const ALL: &str = "all";
 
 /// What waits for the review.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Waiting {
-    /// The systems that are known, while the company has not said that these are all.
+    /// The names of the known systems, while the company has not confirmed that these are all.
     pub systems: Option<Vec<String>>,
+    /// The API keys that are turned off.
     pub keys: Vec<ApiKey>,
+    /// The logins that are turned off.
     pub logins: Vec<Login>,
-    /// Each code with the time when it was made.
+    /// The counter codes that are turned off, each with the time when it was made.
     pub codes: Vec<(CodeId, Timestamp)>,
     /// Whether there is a mirror, and it is not written to.
     pub mirror: bool,
-    /// Whether gifts and loans to customers are on hold.
+    /// Whether gifts and grants to customers are on hold.
     pub gifts: bool,
     /// When this home was last restored. It stays after the review.
     pub restored: Option<Timestamp>,
     /// The company's web site, where it can publish the key that ends its customers' pause.
     pub site: Option<String>,
+}
+
+impl Waiting {
+    /// The keys, logins and codes whose id has this prefix, each with its id as text and as bytes.
+    /// The prefix must go on after the dash.
+    fn find_by_prefix(&self, prefix: &str) -> Vec<(String, [u8; 16])> {
+        if prefix
+            .split_once('-')
+            .is_none_or(|(_, rest)| rest.is_empty())
+        {
+            return Vec::new();
+        }
+
+        let keys = self.keys.iter().map(|key| (key.id.long(), key.id.into()));
+        let logins = self
+            .logins
+            .iter()
+            .map(|login| (login.id.long(), login.id.into()));
+        let codes = self
+            .codes
+            .iter()
+            .map(|(code, _)| (code.long(), (*code).into()));
+        keys.chain(logins)
+            .chain(codes)
+            .filter(|(text, _)| text.starts_with(prefix))
+            .collect()
+    }
 }
 
 /// Turns off all keys, logins and codes of a company's restored home, and holds its mirror, its
@@ -53,44 +82,45 @@ pub(crate) fn begin(tx: &mut Tx<'_>) -> StoreResult<()> {
     let keys = api_keys::all(tx)?.into_iter().map(|key| key.id.into());
     let codes = CodeRow::in_use(tx)?.into_iter().map(|code| code.id.into());
     let logins = Login::all(tx)?.into_iter().map(|login| login.id.into());
-    let ids = keys.chain(codes).chain(logins).collect();
-    let at = Some(tx.wall());
-    let mirror = System::all(tx)?.iter().any(|system| system.name == MIRROR);
-    Unreviewed {
+    let unreviewed = Unreviewed {
         systems: true,
-        ids,
-        mirror,
+        ids: keys.chain(codes).chain(logins).collect(),
+        mirror: System::all(tx)?.iter().any(|system| system.name == MIRROR),
         giving: Giving::Unreviewed,
-        at,
-    }
-    .save(tx);
+        at: Some(tx.wall()),
+    };
+
+    unreviewed.save(tx);
     tx.delete(&ProxySecret::key());
     Ok(())
 }
 
-/// What waits. A key or a code that was removed or has ended needs no review.
+/// Lists what waits for the review. A key or a code that was removed or has ended needs none.
+///
+/// # Errors
+/// `StoreFault` if the store fails or is damaged.
 pub fn waiting(tx: &Tx<'_>) -> StoreResult<Waiting> {
-    let row = Unreviewed::of(tx)?;
-    let names = System::all(tx)?.into_iter().map(|system| system.name);
+    let unreviewed = Unreviewed::of(tx)?;
+    let system_names = System::all(tx)?.into_iter().map(|system| system.name);
     let mut keys = api_keys::all(tx)?;
-    keys.retain(|key| row.has(key.id) && key.until.is_none_or(|until| tx.wall() < until));
+    keys.retain(|key| unreviewed.has(key.id) && key.until.is_none_or(|until| tx.wall() < until));
     let codes = CodeRow::in_use(tx)?
         .into_iter()
-        .filter(|code| row.has(code.id))
+        .filter(|code| unreviewed.has(code.id))
         .map(|code| (code.id, code.made));
     let logins = Login::all(tx)?
         .into_iter()
-        .filter(|login| row.has(login.id))
+        .filter(|login| unreviewed.has(login.id))
         .collect();
 
     Ok(Waiting {
-        systems: row.systems.then(|| names.collect()),
+        systems: unreviewed.systems.then(|| system_names.collect()),
         keys,
         logins,
         codes: codes.collect(),
-        mirror: row.mirror,
-        gifts: row.giving == Giving::Unreviewed,
-        restored: row.at,
+        mirror: unreviewed.mirror,
+        gifts: unreviewed.giving == Giving::Unreviewed,
+        restored: unreviewed.at,
         site: domain::own_name(tx)?,
     })
 }
@@ -107,9 +137,9 @@ impl Task for List {
     }
 }
 
-/// Turns one key, login or code on again, by the beginning of its id. With [`SYSTEMS`] it says that
-/// their list is complete. [`MIRROR`] and [`GIFTS`] let those go on, and [`ALL`] does all of this.
-/// The output is what still waits.
+/// Turns one key, login or code on again, by a prefix of its id. With [`SYSTEMS`] it confirms that
+/// their list is complete. [`MIRROR`] and [`GIFTS`] resume those, and [`ALL`] does all of this. The
+/// output is what still waits.
 #[derive(Debug)]
 pub struct Approve(pub String);
 
@@ -118,73 +148,53 @@ impl Task for Approve {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Waiting> {
-        let mut row = Unreviewed::of(tx)?;
-        let Waiting {
-            keys,
-            logins,
-            codes,
-            ..
-        } = waiting(tx)?;
-        let keys = keys.iter().map(|key| (key.id.long(), key.id.into()));
-        let keys = keys.chain(
-            logins
-                .iter()
-                .map(|login| (login.id.long(), login.id.into())),
-        );
-        let mut fitting: Vec<(String, [u8; 16])> = keys
-            .chain(codes.iter().map(|(code, _)| (code.long(), (*code).into())))
-            .collect();
-        let has_letters = self
-            .0
-            .split_once('-')
-            .is_some_and(|(_, letters)| !letters.is_empty());
-        fitting.retain(|(shown, _)| has_letters && shown.starts_with(&self.0));
+        let Self(name) = self;
+        let mut unreviewed = Unreviewed::of(tx)?;
+        let matches = waiting(tx)?.find_by_prefix(&name);
 
-        match fitting.as_slice() {
-            [] if self.0 == ALL => {
-                row.ids = Vec::new();
-                row.mirror = false;
-                approve_systems(tx, &mut row)?;
-                approve_gifts(tx, &mut row);
+        match matches.as_slice() {
+            [] if name == ALL => {
+                unreviewed.ids = Vec::new();
+                unreviewed.mirror = false;
+                approve_systems(tx, &mut unreviewed)?;
+                approve_gifts(tx, &mut unreviewed);
             }
-            [] if self.0 == SYSTEMS && row.systems => approve_systems(tx, &mut row)?,
-            [] if self.0 == MIRROR && row.mirror => row.mirror = false,
-            [] if self.0 == GIFTS && row.giving == Giving::Unreviewed => {
-                approve_gifts(tx, &mut row)
+            [] if name == SYSTEMS && unreviewed.systems => approve_systems(tx, &mut unreviewed)?,
+            [] if name == MIRROR && unreviewed.mirror => unreviewed.mirror = false,
+            [] if name == GIFTS && unreviewed.giving == Giving::Unreviewed => {
+                approve_gifts(tx, &mut unreviewed);
             }
             [] => {
-                return Err(Refusal::NothingToReview {
-                    id: self.0.chars().take(32).collect(),
-                }
-                .into());
+                let id = name.chars().take(32).collect();
+                return Err(Refusal::NothingToReview { id }.into());
             }
-            [(_, only)] => row.ids.retain(|id| id != only),
+            [(_, approved)] => unreviewed.ids.retain(|id| id != approved),
             _ => {
-                return Err(Refusal::ambiguous(
-                    &self.0,
-                    fitting.into_iter().map(|(shown, _)| shown),
-                )
-                .into());
+                let ids = matches.into_iter().map(|(text, _)| text);
+                return Err(Refusal::ambiguous(&name, ids).into());
             }
         }
 
-        row.save(tx);
+        unreviewed.save(tx);
         Ok(waiting(tx)?)
     }
 }
 
-fn approve_systems(tx: &mut Tx<'_>, row: &mut Unreviewed) -> StoreResult<()> {
-    if std::mem::take(&mut row.systems) {
-        systems::plan_release(tx)
-    } else {
-        Ok(())
+/// Accepts the list of systems as complete, which releases the confirmations of purges that were on
+/// hold.
+fn approve_systems(tx: &mut Tx<'_>, unreviewed: &mut Unreviewed) -> StoreResult<()> {
+    if unreviewed.systems {
+        unreviewed.systems = false;
+        systems::plan_release(tx)?;
     }
+    Ok(())
 }
 
-/// A job resumes the customers who were heard already. The others follow when they are.
-fn approve_gifts(tx: &mut Tx<'_>, row: &mut Unreviewed) {
-    if row.giving == Giving::Unreviewed {
-        row.giving = Giving::Approved;
+/// Starts the job that resumes the customers who have reconnected already. The others follow when
+/// they do.
+fn approve_gifts(tx: &mut Tx<'_>, unreviewed: &mut Unreviewed) {
+    if unreviewed.giving == Giving::Unreviewed {
+        unreviewed.giving = Giving::Approved;
         Job::GiveAgain { after: None }.start(tx);
     }
 }

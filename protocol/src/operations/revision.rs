@@ -16,7 +16,7 @@ use crate::{
     },
 };
 
-/// How the names of the rows about a backup at a market begin. Writing only these is no change.
+/// The prefix of the names of the rows about a backup at a market. Writing only these is no change.
 const BOOKKEEPING: &str = "market-backup";
 /// The tables that a command writes only when the person has done something, beside those of her
 /// records.
@@ -31,7 +31,7 @@ const EDITED: [Table; 5] = [
 /// The counts since [`Revision::begin`]. A command is counted under the first that fits.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Revision {
-    /// Commands that removed something or ended a loan.
+    /// Commands that removed something or ended a grant.
     pub removals: u64,
     /// Commands that changed a record, a file, a message, a request or a decision.
     pub edits: u64,
@@ -48,8 +48,11 @@ impl Revision {
         Key::meta("market-backup/revision")
     }
 
-    /// Starts counting, unless that has begun. A home that keeps no backup at a market pays for no
+    /// Starts counting, unless that has begun. A home that has no backup at a market pays for no
     /// row.
+    ///
+    /// # Errors
+    /// `StoreFault` if the store fails or is damaged.
     pub fn begin(tx: &mut Tx<'_>) -> StoreResult<()> {
         if !tx.has(&Self::key())? {
             tx.put(&Self::key(), &Self::default());
@@ -57,7 +60,10 @@ impl Revision {
         Ok(())
     }
 
-    /// The present counts.
+    /// The present counts, which are all zero before [`Self::begin`].
+    ///
+    /// # Errors
+    /// `StoreFault` if the store fails or is damaged.
     pub fn of(tx: &Tx<'_>) -> StoreResult<Self> {
         Ok(tx.get(&Self::key())?.unwrap_or_default())
     }
@@ -65,11 +71,12 @@ impl Revision {
     /// Counts the command that this step has run, if it wrote anything.
     pub(crate) fn count(tx: &mut Tx<'_>, is_removal: bool) -> StoreResult<()> {
         let bookkeeping = Key::meta(BOOKKEEPING);
-        let noted = tx
+        let bookkeeping_rows = tx
             .written_keys()
             .filter(|(key, _)| key.as_bytes().starts_with(bookkeeping.as_bytes()))
             .count();
-        if tx.written().0 == noted {
+        let (rows_written, _) = tx.written();
+        if rows_written == bookkeeping_rows {
             return Ok(());
         }
         let Some(mut revision) = tx.get::<Self>(&Self::key())? else {
@@ -92,7 +99,7 @@ impl Revision {
     }
 }
 
-/// Whether a command removes something or takes it back.
+/// Whether a command removes or revokes something.
 pub(crate) fn is_removal(command: &AnyCommand) -> bool {
     match command {
         AnyCommand::By(_, inner)
@@ -110,6 +117,9 @@ pub(crate) fn is_removal(command: &AnyCommand) -> bool {
 }
 
 /// A number that grows when a peer's gift or message is stored.
+///
+/// # Errors
+/// `StoreFault` if the store fails or is damaged.
 pub fn received(tx: &Tx<'_>) -> StoreResult<u64> {
     Ok(crate::sharing::gift::count(tx)? + crate::exchanges::threads::count(tx)?)
 }

@@ -1,6 +1,7 @@
 //! Reads our own records in bulk, for the search index.
 //!
-//! An export makes a path and a copy for each field. A scan lends each record to a visitor instead.
+//! An export makes a path and a copy for each field. A scan passes each record to a visitor by
+//! reference instead.
 
 use std::borrow::Cow;
 
@@ -21,8 +22,11 @@ use crate::{
 
 /// A record as it is now. One that does not exist has no fields.
 pub struct Scanned<'a> {
+    /// The record's kind, such as `contact`.
     pub kind: &'a str,
+    /// The record's id within its kind.
     pub id: &'a str,
+    /// Its fields, with their current values.
     pub fields: Vec<ScannedField<'a>>,
     /// Whether it is a company's record about one customer or about everybody.
     pub is_linked: bool,
@@ -34,9 +38,13 @@ pub struct Scanned<'a> {
 
 /// One field of a [`Scanned`] record.
 pub struct ScannedField<'a> {
+    /// The field's name.
     pub name: &'a str,
+    /// Its current value.
     pub value: Cow<'a, Value>,
+    /// When that value was written.
     pub at: Timestamp,
+    /// Where that value came from, such as the name of an imported file.
     pub source: &'a str,
     /// Whether it was given and the person has not accepted it.
     pub waits: bool,
@@ -44,25 +52,26 @@ pub struct ScannedField<'a> {
 
 /// Visits up to `limit` records after this one, in the store's order, and fewer if they hold long
 /// values. Returns the record after which to continue, or `None` at the end.
+///
+/// # Errors
+/// A fault of the store.
 pub fn page(
     tx: &Tx<'_>,
     after: Option<&RecordPath>,
     limit: usize,
     visit: &mut dyn FnMut(&Scanned<'_>),
 ) -> StepResult<Option<RecordPath>> {
-    let rows = record::rows(
-        tx,
-        None,
-        &Page {
-            limit,
-            after: after.map(ToString::to_string),
-        },
-    )?;
-    let mut long_bytes = 0;
+    let page = Page {
+        limit,
+        after: after.map(ToString::to_string),
+    };
+    let rows = record::rows(tx, None, &page)?;
 
+    let mut long_bytes = 0;
     for (row, count) in rows.iter().zip(1..) {
         long_bytes += lend(tx, row, visit)?;
-        if count < rows.len() && (count == limit || long_bytes > EXPORT_PAGE_MAX_BYTES) {
+        let is_page_full = count == limit || long_bytes > EXPORT_PAGE_MAX_BYTES;
+        if is_page_full && count < rows.len() {
             return Ok(Some(row.path()));
         }
     }
@@ -71,6 +80,9 @@ pub fn page(
 
 /// Visits these records, or the first of them if they hold long values. Returns how many it
 /// visited.
+///
+/// # Errors
+/// `StoreFault` if the store fails or is damaged.
 pub fn these(
     tx: &Tx<'_>,
     records: &[RecordPath],
@@ -82,13 +94,11 @@ pub fn these(
             return Ok(count);
         }
 
-        let kind = path.kind.as_str();
-        let id = path.id.as_str();
         match record::row_of(tx, path)? {
             Some(row) => long_bytes += lend(tx, &row, visit)?,
             None => visit(&Scanned {
-                kind,
-                id,
+                kind: path.kind.as_str(),
+                id: path.id.as_str(),
                 fields: Vec::new(),
                 is_linked: false,
                 customer: None,
@@ -115,8 +125,8 @@ fn lend(tx: &Tx<'_>, row: &RecordRow, visit: &mut dyn FnMut(&Scanned<'_>)) -> St
                 Cow::Owned(value)
             }
         };
-        let (its_giver, waits) = acceptance::of_field(tx, &path, &field.name, &field.source)?;
-        giver = giver.or(its_giver);
+        let (field_giver, waits) = acceptance::of_field(tx, &path, &field.name, &field.source)?;
+        giver = giver.or(field_giver);
 
         fields.push(ScannedField {
             name: field.name.as_str(),
@@ -127,13 +137,13 @@ fn lend(tx: &Tx<'_>, row: &RecordRow, visit: &mut dyn FnMut(&Scanned<'_>)) -> St
         });
     }
 
-    let whose = about::whose(tx, &path)?;
-    let customer = if let Whose::Peer(customer) = whose {
+    let subject = about::whose(tx, &path)?;
+    let customer = if let Whose::Peer(customer) = subject {
         Some(customer)
     } else {
         None
     };
-    let is_linked = customer.is_some() || whose == Whose::Everybody;
+    let is_linked = customer.is_some() || subject == Whose::Everybody;
     visit(&Scanned {
         kind: row.kind.as_str(),
         id: row.id.as_str(),

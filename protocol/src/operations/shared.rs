@@ -1,9 +1,9 @@
-//! Keeps one shard's copy of what is one for the whole company.
+//! Maintains one shard's copy of the items that the whole company shares.
 //!
 //! The company has numbered versions of each item. A shard stores the version that it last agreed
 //! on, and a mark for each item that it changed since. Both are written in the step that changes
-//! the item, so no crash confuses who changed what. The node carries the items: it publishes
-//! [`Unpublished`], and brings the others' to [`Adopt`].
+//! the item, so no crash confuses who changed what. The node carries the items: it publishes what
+//! [`Unpublished`] lists, and passes those of other shards to [`Adopt`].
 
 mod records;
 #[cfg(test)]
@@ -32,6 +32,7 @@ use crate::{
     },
 };
 
+/// The kinds of shared items.
 const SORTS: &[Sort] = &[
     systems::SHARED,
     recipients::SHARED,
@@ -55,10 +56,11 @@ const ADOPTED_AT_ONCE: usize = 50;
 /// One version of an item.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Item {
+    /// The item's kind and its id within that kind, separated by a slash.
     pub name: String,
-    /// It is 0 for an item that the company does not have.
+    /// The company's number for this version. It is 0 for an item that the company does not have.
     pub version: i64,
-    /// It is empty for an item that was removed.
+    /// The encoded item. It is empty for an item that was removed.
     pub value: Zeroizing<Vec<u8>>,
 }
 
@@ -78,7 +80,7 @@ struct Agreed {
 
 impl Coded for Agreed {}
 
-/// An item of a sort that this program knows.
+/// An item of a kind that this program knows.
 struct Known<'n> {
     sort: &'static Sort,
     name: &'n str,
@@ -99,57 +101,51 @@ impl<'n> Known<'n> {
         Key::unpublished(self.sort.rank, tx.shared_tag(self.name))
     }
 
+    /// The version that this shard last agreed on, or 0.
     fn agreed(&self, tx: &Tx<'_>) -> StoreResult<i64> {
-        Ok(tx
-            .get::<Agreed>(&Key::agreed(tx.shared_tag(self.name)))?
-            .map_or(0, |row| row.version))
+        let row: Option<Agreed> = tx.get(&Key::agreed(tx.shared_tag(self.name)))?;
+        Ok(row.map_or(0, |row| row.version))
     }
 
+    /// This shard's value of the item, which is empty if it has none.
     fn value(&self, tx: &Tx<'_>) -> StoreResult<Zeroizing<Vec<u8>>> {
-        Ok(Zeroizing::new(
-            (self.sort.read)(tx, self.id)?.unwrap_or_default(),
-        ))
+        let value = (self.sort.read)(tx, self.id)?;
+        Ok(Zeroizing::new(value.unwrap_or_default()))
     }
 
     fn agree(&self, tx: &mut Tx<'_>, version: i64) {
-        tx.put(
-            &Key::agreed(tx.shared_tag(self.name)),
-            &Agreed {
-                name: self.name.to_owned(),
-                version,
-            },
-        );
+        let row = Agreed {
+            name: self.name.to_owned(),
+            version,
+        };
+        tx.put(&Key::agreed(tx.shared_tag(self.name)), &row);
     }
 
     fn mark(&self, tx: &mut Tx<'_>) {
-        tx.put(
-            &self.mark_key(tx),
-            &Agreed {
-                name: self.name.to_owned(),
-                version: 0,
-            },
-        );
+        let row = Agreed {
+            name: self.name.to_owned(),
+            version: 0,
+        };
+        tx.put(&self.mark_key(tx), &row);
     }
 }
 
 /// Ends a step: marks the shared items that it changed, apart from those that it adopted.
 pub(crate) fn follow(tx: &mut Tx<'_>) -> StoreResult<()> {
-    if tx.shared.is_empty() && tx.changed.is_empty()
-        || !about::is_companys(tx)?
-        || shared::shard(tx)?.is_none()
-    {
+    let is_unchanged = tx.shared.is_empty() && tx.changed.is_empty();
+    if is_unchanged || !about::is_companys(tx)? || shared::shard(tx)?.is_none() {
         return Ok(());
     }
 
     records::note_changes(tx)?;
-    let mut names = BTreeSet::from_iter(std::mem::take(&mut tx.shared));
+    let mut names: BTreeSet<_> = std::mem::take(&mut tx.shared).into_iter().collect();
     names.retain(|name| !tx.adopted.contains(name));
-    names
-        .iter()
-        .filter_map(|name| Known::of(name))
-        .for_each(|item| item.mark(tx));
-    if let Some(told) = tx.changed_names.take() {
-        told.get_or_init(|| names.into_iter().collect());
+    for item in names.iter().filter_map(|name| Known::of(name)) {
+        item.mark(tx);
+    }
+
+    if let Some(report) = tx.changed_names.take() {
+        report.get_or_init(|| names.into_iter().collect());
     }
     Ok(())
 }
@@ -164,17 +160,18 @@ impl Task for Join {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<bool> {
-        let mut row = Membership {
-            shard: self.0,
-            ..tx.get(&Membership::key())?.unwrap_or_default()
-        };
+        let mut membership: Membership = tx.get(&Membership::key())?.unwrap_or_default();
+        membership.shard = self.0;
+
+        // The records come first, a page at a time. The last run lists all other items.
+        let is_last_run = membership.is_listed;
         let mut names = Vec::new();
-        if row.is_listed {
+        if is_last_run {
             for sort in SORTS {
                 names.extend((sort.ids)(tx)?.iter().map(|id| sort.name(id)));
             }
         } else {
-            (names, row.after) = records::page(tx, row.after, LISTED_AT_ONCE)?;
+            (names, membership.after) = records::page(tx, membership.after, LISTED_AT_ONCE)?;
         }
 
         for item in names.iter().filter_map(|name| Known::of(name)) {
@@ -183,15 +180,9 @@ impl Task for Join {
             }
         }
 
-        let is_done = row.is_listed;
-        tx.put(
-            &Membership::key(),
-            &Membership {
-                is_listed: row.after.is_none(),
-                ..row
-            },
-        );
-        Ok(is_done)
+        membership.is_listed = membership.after.is_none();
+        tx.put(&Membership::key(), &membership);
+        Ok(is_last_run)
     }
 }
 
@@ -266,8 +257,8 @@ impl Task for Published {
     }
 }
 
-/// Brings the company's items into the order in which [`Adopt`] takes them, and cuts them into
-/// steps.
+/// Sorts the company's items into the order in which they have to be adopted, and splits them into
+/// steps of at most 50 items.
 #[must_use]
 pub fn in_steps(mut items: Vec<Item>) -> Vec<Adopt> {
     items.sort_by_cached_key(|item| Known::of(&item.name).map(|known| known.sort.rank));
@@ -288,14 +279,14 @@ pub fn in_steps(mut items: Vec<Item>) -> Vec<Adopt> {
     steps
 }
 
-/// Compares the company's items with ours, and takes those that are later.
+/// Compares the company's items with ours, and adopts those that are newer.
 #[derive(Debug)]
 pub struct Adopt(Vec<Item>);
 
 /// What came of [`Adopt`].
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct Adopted {
-    /// The items that also changed here. Our change will never be published.
+    /// The names of the items that also changed here. Our change will never be published.
     pub lost: Vec<String>,
     /// How many were left alone, because they are of a newer program or clash with a record of this
     /// shard.
@@ -305,14 +296,14 @@ pub struct Adopted {
 impl Task for Adopt {
     type Output = Adopted;
     const MAY_USE_RESERVE: bool = true;
-    // A shard speaks to no customer until it has adopted everything.
+    // A shard connects to no customer until it has adopted everything.
     const AWAITS_DELIVERY: bool = false;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Adopted> {
         let mut outcome = Adopted::default();
-        for theirs in &self.0 {
-            match Known::of(&theirs.name) {
-                Some(item) => compare(tx, &item, theirs, &mut outcome)?,
+        for remote in &self.0 {
+            match Known::of(&remote.name) {
+                Some(item) => compare(tx, &item, remote, &mut outcome)?,
                 None => outcome.skipped += 1,
             }
         }
@@ -320,22 +311,24 @@ impl Task for Adopt {
     }
 }
 
+/// Adopts the company's version of one item if it differs from the agreed one, or has ours
+/// republished if the company's went back.
 fn compare(
     tx: &mut Tx<'_>,
     item: &Known<'_>,
-    theirs: &Item,
+    remote: &Item,
     outcome: &mut Adopted,
 ) -> StoreResult<()> {
     let agreed = item.agreed(tx)?;
-    if theirs.version == agreed {
+    if remote.version == agreed {
         return Ok(());
     }
 
-    let is_same = item.value(tx)? == theirs.value;
-    if theirs.version < agreed && !is_same {
+    let is_same = item.value(tx)? == remote.value;
+    if remote.version < agreed && !is_same {
         // The company's row went back without this shard, and must not bring back a key that was
         // removed.
-        item.agree(tx, theirs.version);
+        item.agree(tx, remote.version);
         item.mark(tx);
         return Ok(());
     }
@@ -343,18 +336,23 @@ fn compare(
     if tx.has(&item.mark_key(tx))? {
         tx.delete(&item.mark_key(tx));
         if !is_same {
-            outcome.lost.push(theirs.name.clone());
+            outcome.lost.push(remote.name.clone());
         }
     }
 
-    tx.adopted.push(theirs.name.clone());
-    let value = Some(theirs.value.as_slice()).filter(|value| !value.is_empty());
-    match if is_same {
+    tx.adopted.push(remote.name.clone());
+    let value = if remote.value.is_empty() {
+        None
+    } else {
+        Some(remote.value.as_slice())
+    };
+    let result = if is_same {
         Ok(())
     } else {
         tx.attempt(|tx| (item.sort.adopt)(tx, item.id, value))
-    } {
-        Ok(()) => item.agree(tx, theirs.version),
+    };
+    match result {
+        Ok(()) => item.agree(tx, remote.version),
         Err(StepError::Fault(fault)) => return Err(fault),
         Err(StepError::Refused(_) | StepError::Misbehaved(_)) => outcome.skipped += 1,
     }

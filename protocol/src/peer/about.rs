@@ -43,8 +43,8 @@ impl Coded for AboutRow {}
 /// full scan.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct AmongRow {
-    /// The fields that an act has given to this very recipient. They go with the row when the
-    /// record changes hands.
+    /// The fields that were given one by one to this very recipient. They are deleted with the row
+    /// when the record's subject changes.
     given: Vec<FieldName>,
 }
 
@@ -82,12 +82,14 @@ pub(crate) fn whose_before(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Whos
 }
 
 fn of_row(row: Option<AboutRow>) -> Whose {
-    row.map_or(Whose::Nobody, |row| {
-        row.0.map_or(Whose::Everybody, Whose::Peer)
-    })
+    match row {
+        None => Whose::Nobody,
+        Some(AboutRow(None)) => Whose::Everybody,
+        Some(AboutRow(Some(peer))) => Whose::Peer(peer),
+    }
 }
 
-/// Whom a record is about, in a word that [`read`] takes: a typed name, an account, an id, or
+/// Whom a record is about, as a name that [`read`] takes: a typed name, an account, an id, or
 /// `everybody`.
 pub fn named(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Option<String>> {
     Ok(match whose(tx, record)? {
@@ -97,11 +99,11 @@ pub fn named(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Option<String>> {
     })
 }
 
-/// The first word that means this peer and no other.
+/// The first name that means this peer and no other.
 pub(crate) fn word_for(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<String> {
-    for word in Chosen::of(tx, peer)?.words() {
-        if Chosen::holders(tx, word)? == [peer] {
-            return Ok(word.to_owned());
+    for name in Chosen::of(tx, peer)?.words() {
+        if Chosen::holders(tx, name)? == [peer] {
+            return Ok(name.to_owned());
         }
     }
     Ok(peer.long())
@@ -129,74 +131,77 @@ pub(crate) fn refuse_another(
 /// Where a customer's name or account was given.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Origin {
+    /// A person typed it.
     Typed,
     /// In a file, `c-17` is the number of a customer who has not paired. It must not pass for the
     /// beginning of an id.
     File,
 }
 
-/// Resolves a word that the company chose: an account, a name that it typed, an id, `everybody` or
+/// Resolves a name that the company chose: an account, a name that it typed, an id, `everybody` or
 /// `nobody`. A closed relationship counts, since its customer keeps their rights.
 ///
 /// # Errors
 /// [`Refusal::AboutUs`] in a person's home, [`Refusal::AboutUnknown`], [`Refusal::AboutNotChosen`],
 /// [`Refusal::AboutSeveral`] or [`Refusal::PeerPending`].
-pub fn read(tx: &Tx<'_>, word: &str, origin: Origin) -> StepResult<Whose> {
+pub fn read(tx: &Tx<'_>, name: &str, origin: Origin) -> StepResult<Whose> {
     if !is_companys(tx)? {
         return Err(Refusal::AboutUs {}.into());
     }
 
-    match word {
+    match name {
         EVERYBODY => return Ok(Whose::Everybody),
         NOBODY => return Ok(Whose::Nobody),
         _ => {}
     }
 
-    let mut fitting = Relationship::chosen_as(tx, word)?;
+    let mut candidates = Relationship::chosen_as(tx, name)?;
     let letters_min = if origin == Origin::File {
         SHOWN_LETTERS
     } else {
         1
     };
-    if fitting.is_empty() && word.len() >= RelationshipId::PREFIX.len() + letters_min {
-        fitting = Relationship::beginning_with(tx, word)?;
+    if candidates.is_empty() && name.len() >= RelationshipId::PREFIX.len() + letters_min {
+        candidates = Relationship::beginning_with(tx, name)?;
     }
 
-    let is_pending = !fitting.is_empty();
-    fitting.retain(|peer| peer.state != PeerState::Pending);
-    fitting.sort_by_key(|peer| peer.since);
-    let name = word.to_owned();
-    Err(match fitting.as_slice() {
+    let had_candidates = !candidates.is_empty();
+    candidates.retain(|peer| peer.state != PeerState::Pending);
+    candidates.sort_by_key(|peer| peer.since);
+
+    let refusal = match candidates.as_slice() {
         [only] => return Ok(Whose::Peer(only.id)),
-        [] if is_pending => Refusal::PeerPending { peer: name },
-        [] => match calls_itself(tx, word)? {
-            Some(PeerRef(id)) => Refusal::AboutNotChosen {
-                name,
-                id: id.long(),
-                account: Chosen::of(tx, id)?.account.unwrap_or_default(),
-            },
-            None => Refusal::AboutUnknown { name },
+        [] if had_candidates => Refusal::PeerPending {
+            peer: name.to_owned(),
         },
-        [oldest, ..] => {
-            let fits = id::some_of(fitting.iter().map(|peer| peer.id.long()));
-            Refusal::AboutSeveral {
-                name,
-                fits,
-                id: oldest.id.long(),
-            }
-        }
-    }
-    .into())
+        [] => unknown_name_refusal(tx, name)?,
+        [oldest, ..] => Refusal::AboutSeveral {
+            name: name.to_owned(),
+            fits: id::some_of(candidates.iter().map(|peer| peer.id.long())),
+            id: oldest.id.long(),
+        },
+    };
+    Err(refusal.into())
 }
 
-/// The peer whose petname came from this word.
-fn calls_itself(tx: &Tx<'_>, word: &str) -> StoreResult<Option<PeerRef>> {
-    match tx.get(&Key::petname(tx.petname_tag(word)))? {
-        None if super::petname::looks_like_number(word) => tx.get(&Key::petname(
-            tx.petname_tag(&super::petname::set_apart(word)),
-        )),
-        found => Ok(found),
+/// The refusal for a name that the company did not choose. It points out a peer who chose that name
+/// itself.
+fn unknown_name_refusal(tx: &Tx<'_>, name: &str) -> StoreResult<Refusal> {
+    let mut self_named: Option<PeerRef> = tx.get(&Key::petname(tx.petname_tag(name)))?;
+    if self_named.is_none() && super::petname::looks_like_number(name) {
+        let petname = super::petname::set_apart(name);
+        self_named = tx.get(&Key::petname(tx.petname_tag(&petname)))?;
     }
+
+    let name = name.to_owned();
+    Ok(match self_named {
+        Some(PeerRef(id)) => Refusal::AboutNotChosen {
+            name,
+            id: id.long(),
+            account: Chosen::of(tx, id)?.account.unwrap_or_default(),
+        },
+        None => Refusal::AboutUnknown { name },
+    })
 }
 
 /// Refuses if one of these records is about a different customer than the one named with it.
@@ -210,8 +215,10 @@ impl Task for NoOthers {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         for (record, name) in self.0 {
-            if let (Whose::Peer(peer), now) = (whose(tx, &record)?, read(tx, &name, Origin::Typed)?)
-                && now != Whose::Peer(peer)
+            let current = whose(tx, &record)?;
+            let requested = read(tx, &name, Origin::Typed)?;
+            if let Whose::Peer(peer) = current
+                && requested != current
             {
                 return Err(Refusal::AboutTaken {
                     record: record.to_string(),
@@ -235,20 +242,22 @@ impl Task for Unusable {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let mut unusable = Vec::new();
-        for word in self.0 {
-            match read(tx, &word, Origin::File) {
-                Err(StepError::Refused(why)) if !matches!(why, Refusal::AboutUs {}) => {
-                    unusable.push((word, why))
+        for name in self.0 {
+            match read(tx, &name, Origin::File) {
+                Ok(_) => {}
+                Err(StepError::Refused(refusal)) if refusal != (Refusal::AboutUs {}) => {
+                    unusable.push((name, refusal))
                 }
-                other => drop(other?),
+                Err(error) => return Err(error),
             }
         }
         Ok(unusable)
     }
 }
 
-fn among(tx: &Tx<'_>, record: &RecordPath, whose: Whose) -> Option<Key> {
-    let peer = match whose {
+/// The record's key in the index by subject. `None` for a subject that is not indexed.
+fn among(tx: &Tx<'_>, record: &RecordPath, subject: Whose) -> Option<Key> {
+    let peer = match subject {
         Whose::Ours | Whose::Nobody => return None,
         Whose::Everybody => None,
         Whose::Peer(peer) => Some(peer),
@@ -261,9 +270,9 @@ fn among(tx: &Tx<'_>, record: &RecordPath, whose: Whose) -> Option<Key> {
 }
 
 /// Stores whom a record is about, without notifying any peer.
-pub(crate) fn note(tx: &mut Tx<'_>, record: &RecordPath, now: Whose) -> StoreResult<()> {
+pub(crate) fn note(tx: &mut Tx<'_>, record: &RecordPath, subject: Whose) -> StoreResult<()> {
     let before = whose(tx, record)?;
-    if before == now || before == Whose::Ours {
+    if before == subject || before == Whose::Ours {
         return Ok(());
     }
     if let Some(key) = among(tx, record, before) {
@@ -271,12 +280,11 @@ pub(crate) fn note(tx: &mut Tx<'_>, record: &RecordPath, now: Whose) -> StoreRes
     }
 
     let about = Key::about(tx.record_tag(record));
-    match among(tx, record, now) {
+    match among(tx, record, subject) {
         Some(key) => {
-            let peer = if let Whose::Peer(peer) = now {
-                Some(peer)
-            } else {
-                None
+            let peer = match subject {
+                Whose::Peer(peer) => Some(peer),
+                _ => None,
             };
             tx.put(&key, &AmongRow::default());
             tx.put(&about, &AboutRow(peer));
@@ -288,8 +296,10 @@ pub(crate) fn note(tx: &mut Tx<'_>, record: &RecordPath, now: Whose) -> StoreRes
 
 /// The fields of a record that were given, one by one, to whom it is about.
 pub(crate) fn given(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Vec<FieldName>> {
-    let row: Option<AmongRow> =
-        among(tx, record, whose(tx, record)?).map_or(Ok(None), |key| tx.get(&key))?;
+    let Some(key) = among(tx, record, whose(tx, record)?) else {
+        return Ok(Vec::new());
+    };
+    let row: Option<AmongRow> = tx.get(&key)?;
     Ok(row.unwrap_or_default().given)
 }
 
@@ -315,7 +325,7 @@ pub(crate) fn note_given(
 /// Makes the records about an erased peer records about nobody.
 pub(crate) fn forget(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
     for key in tx.keys(&Key::all_among(peer))? {
-        tx.delete(&Key::about(key.sixteen(24)));
+        tx.delete(&Key::about(key.indexed_record_tag()));
         tx.delete(&key);
     }
     Ok(())

@@ -1,4 +1,4 @@
-//! What a relationship keeps of the invitation or counter code with which it began.
+//! What a relationship retains of the invitation or counter code with which it began.
 //!
 //! Most relationships have no such row.
 
@@ -23,14 +23,23 @@ use crate::{
 /// does not touch it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PlannedAsk {
+    /// The fields that the company needs.
     pub required: Vec<Selector>,
+    /// The fields that it would also like.
     pub optional: Vec<Selector>,
+    /// What it wants them for.
     pub purpose: Purpose,
+    /// Why it asks. It may be empty.
     pub reason: String,
+    /// What the lender gets in return. It may be empty.
     pub benefit: String,
+    /// When the grant is to end, if ever.
     pub until: Option<Timestamp>,
+    /// How long the grant is to last from the moment of asking.
     pub lasts: Option<Duration>,
+    /// The mode that it asks for.
     pub mode: Mode,
+    /// The company's own terms, if the ask brings any.
     pub clauses: Option<Vec<Clause>>,
 }
 
@@ -68,6 +77,7 @@ impl Arrival {
         Ok(rows.into_iter().map(|(_, PeerRef(id))| id).collect())
     }
 
+    /// Adds a relationship to the index of the code that we scanned.
     pub(crate) fn note_scanned(tx: &mut Tx<'_>, code: &[u8; 16], id: RelationshipId) {
         tx.put(
             &Key::scanned(tx.invitation_tag(code)).and(id.as_bytes()),
@@ -75,6 +85,7 @@ impl Arrival {
         );
     }
 
+    /// Deletes a relationship's row, and its entry in the index of scanned codes.
     pub(crate) fn erase(tx: &mut Tx<'_>, id: RelationshipId) -> StoreResult<()> {
         if let Some(by_code) = Self::of(tx, id)?.by_code {
             tx.delete(&Key::scanned(tx.invitation_tag(&by_code.name)).and(id.as_bytes()));
@@ -91,11 +102,13 @@ impl Arrival {
         ask: AskId,
     ) -> StoreResult<bool> {
         let mut arrival = Self::of(tx, peer.id)?;
-        let is_first =
-            |by_code: &&mut ByCode| by_code.request.is_none() && peer.side == Side::Scanner;
-        let Some(by_code) = arrival.by_code.as_mut().filter(is_first) else {
+        let Some(by_code) = &mut arrival.by_code else {
             return Ok(false);
         };
+        if by_code.request.is_some() || peer.side != Side::Scanner {
+            return Ok(false);
+        }
+
         by_code.request = Some(ask);
         arrival.save(tx, peer.id);
         Ok(true)
@@ -104,11 +117,9 @@ impl Arrival {
     /// Whether this peer scanned a code of ours or a choice led to it, so that our side confirms as
     /// soon as it has.
     pub(crate) fn confirms_itself(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
-        let Self {
-            by_code, by_offer, ..
-        } = Self::of(tx, peer.id)?;
-        Ok(!peer.confirmed_here
-            && (by_offer.is_some() || peer.side == Side::Inviter && by_code.is_some()))
+        let arrival = Self::of(tx, peer.id)?;
+        let scanned_our_code = peer.side == Side::Inviter && arrival.by_code.is_some();
+        Ok(!peer.confirmed_here && (arrival.by_offer.is_some() || scanned_our_code))
     }
 
     /// Whether this is the seller that our person chose, so that our side confirms as soon as a
@@ -119,7 +130,7 @@ impl Arrival {
             && Self::of(tx, peer.id)?.by_offer.is_some())
     }
 
-    /// Writes the row, or deletes it if it says nothing.
+    /// Writes the row, or deletes it if it is empty.
     pub(crate) fn save(&self, tx: &mut Tx<'_>, id: RelationshipId) {
         if *self == Self::default() {
             tx.delete(&Key::arrival(id));

@@ -74,9 +74,7 @@ impl Backlog {
             after.map(Key::backlog).as_ref(),
             1,
         )?;
-        Ok(rows
-            .first()
-            .map(|(key, _)| RelationshipId::from_bytes(key.sixteen(0))))
+        Ok(rows.first().map(|(key, _)| key.relationship_id()))
     }
 
     /// Adds an entry, and returns those that it evicted.
@@ -86,7 +84,9 @@ impl Backlog {
         entry: Deferred,
         payload: Option<&[u8]>,
     ) -> StoreResult<Vec<Deferred>> {
-        if let Some(payload) = payload.filter(|payload| !payload.is_empty()) {
+        if let Some(payload) = payload
+            && !payload.is_empty()
+        {
             tx.put(
                 &Key::backlog_payload(self.id, entry.sequence),
                 &Payload(payload.to_vec()),
@@ -95,18 +95,18 @@ impl Backlog {
 
         self.entries.push(entry);
         tx.put(&Key::backlog(self.id), self);
-        let mut bytes = 0;
-        let fitting = self
-            .entries
-            .iter()
-            .rev()
-            .take(BACKLOG_MAX)
-            .take_while(|one| {
-                bytes += one.payload_bytes;
-                bytes <= BACKLOG_MAX_BYTES
-            });
-        let oldest = fitting.last().unwrap_or(&entry).sequence;
-        self.remove(tx, |one| one.sequence < oldest)
+
+        // The newest entries stay, as far as they fit, and the new one always does.
+        let mut oldest_retained = entry.sequence;
+        let mut total_bytes = 0;
+        for waiting in self.entries.iter().rev().take(BACKLOG_MAX) {
+            total_bytes += waiting.payload_bytes;
+            if total_bytes > BACKLOG_MAX_BYTES {
+                break;
+            }
+            oldest_retained = waiting.sequence;
+        }
+        self.remove(tx, |waiting| waiting.sequence < oldest_retained)
     }
 
     /// Removes the matching entries, and readable ones that no unreadable entry precedes any more.
@@ -114,11 +114,12 @@ impl Backlog {
     pub(crate) fn remove(
         &mut self,
         tx: &mut Tx<'_>,
-        goes: impl Fn(&Deferred) -> bool,
+        should_remove: impl Fn(&Deferred) -> bool,
     ) -> StoreResult<Vec<Deferred>> {
         let mut removed = Vec::new();
         for mut entry in std::mem::take(&mut self.entries) {
-            if goes(&entry) || self.entries.is_empty() && !entry.is_unreadable {
+            let has_no_blocker = self.entries.is_empty() && !entry.is_unreadable;
+            if should_remove(&entry) || has_no_blocker {
                 shred(tx, self.id, &mut entry)?;
                 removed.push(entry);
             } else {
@@ -126,25 +127,29 @@ impl Backlog {
             }
         }
 
-        match (removed.is_empty(), self.entries.is_empty()) {
-            (true, _) => {}
-            (false, true) => tx.delete(&Key::backlog(self.id)),
-            (false, false) => tx.put(&Key::backlog(self.id), self),
+        if removed.is_empty() {
+            return Ok(removed);
+        }
+        if self.entries.is_empty() {
+            tx.delete(&Key::backlog(self.id));
+        } else {
+            tx.put(&Key::backlog(self.id), self);
         }
         Ok(removed)
     }
 
-    /// Destroys all payloads. When something is taken back, we cannot tell which of them hold it.
+    /// Destroys all payloads. When something is revoked, we cannot tell which of them hold it.
     pub(crate) fn shred_payloads(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
         if self.entries.iter().any(|entry| entry.payload_bytes > 0) {
-            self.entries
-                .iter_mut()
-                .try_for_each(|entry| shred(tx, self.id, entry))?;
+            for entry in &mut self.entries {
+                shred(tx, self.id, entry)?;
+            }
             tx.put(&Key::backlog(self.id), self);
         }
         Ok(())
     }
 
+    /// Reads the payload of a waiting entry, if it has one.
     pub(crate) fn payload(
         &self,
         tx: &Tx<'_>,
@@ -155,6 +160,7 @@ impl Backlog {
     }
 }
 
+/// Deletes an entry's payload, and schedules the key rotation that makes its old bytes unreadable.
 fn shred(tx: &mut Tx<'_>, id: RelationshipId, entry: &mut Deferred) -> StoreResult<()> {
     if std::mem::take(&mut entry.payload_bytes) > 0 {
         tx.delete(&Key::backlog_payload(id, entry.sequence));

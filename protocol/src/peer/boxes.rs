@@ -22,7 +22,7 @@ use crate::{
     wire::extras::BoxList,
 };
 
-/// Part of a relationship's row.
+/// The boxes of both sides of a relationship. It is part of the relationship's row.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Boxes {
     /// The boxes in the peer's newest profile.
@@ -30,12 +30,13 @@ pub struct Boxes {
     /// The markets that its invitation named and that are not ours. They serve this relationship
     /// alone.
     named: Vec<MarketUrl>,
-    /// It stays set, so that a laptop that moves between networks opens no new boxes.
+    /// Whether the two sides need boxes. It stays set, so that a laptop that moves between networks
+    /// opens no new boxes.
     pub(crate) is_needed: bool,
     /// Where ours are open, in ascending order. The access is kept so that a box is closed through
     /// its proxy too.
     pub(crate) own: Vec<MarketAccess>,
-    /// The peer's newest profile of us lists other boxes.
+    /// Whether the last profile that we sent lists other boxes than we have now.
     pub(crate) is_untold: bool,
 }
 
@@ -44,15 +45,16 @@ pub struct Boxes {
 pub(crate) enum Usage {
     /// It has ended, and needs none.
     Settled,
+    /// It is open, and needs boxes at the markets that are in use.
     Open,
-    /// The peer may leave a revocation in any box that it was ever told, also at a market that we
-    /// have removed.
+    /// We hold grants. The peer may leave a revocation in any box that we ever announced, also at a
+    /// market that we have removed.
     HoldingLoans,
 }
 
 impl Boxes {
-    /// Allows the markets of an invitation that our person accepted. The oldest allowed ones make
-    /// room.
+    /// Allows the markets of an invitation that our person accepted. Beyond the limit, the oldest
+    /// allowed ones are dropped.
     pub(crate) fn allow(&mut self, markets: &[MarketUrl]) {
         self.named.retain(|url| !markets.contains(url));
         self.named.splice(..0, markets.iter().cloned());
@@ -60,47 +62,50 @@ impl Boxes {
     }
 
     /// Notes that the two sides need boxes, unless there is no market to have them at.
-    pub(crate) fn need(&mut self, ours: &[Market]) {
-        self.is_needed |= !ours.is_empty() || !self.named.is_empty();
+    pub(crate) fn need(&mut self, our_markets: &[Market]) {
+        self.is_needed |= !our_markets.is_empty() || !self.named.is_empty();
     }
 
-    /// Decides where our boxes are.
-    pub(crate) fn place(&mut self, ours: &[Market], usage: Usage) {
+    /// Decides at which markets we have a box, and notes if the peer has to learn of a change.
+    pub(crate) fn place(&mut self, our_markets: &[Market], need: Usage) {
         // A market that became ours goes when our person removes it.
         self.named
-            .retain(|url| ours.iter().all(|market| market.url != *url));
+            .retain(|url| our_markets.iter().all(|market| market.url != *url));
 
         let mut own = Vec::new();
-        if self.is_needed && usage != Usage::Settled {
-            let urls = ours.iter().map(|market| &market.url).chain(&self.named);
-            own.extend(urls.map(|url| markets::access(ours, url)));
+        if self.is_needed && need != Usage::Settled {
+            let urls = our_markets
+                .iter()
+                .map(|market| &market.url)
+                .chain(&self.named);
+            own.extend(urls.map(|url| markets::access(our_markets, url)));
         }
-        if usage == Usage::HoldingLoans {
-            own.extend(self.at_former_markets(ours).cloned());
+        if need == Usage::HoldingLoans {
+            own.extend(self.at_former_markets(our_markets).cloned());
             own.truncate(PEER_BOXES_MAX);
         }
 
         own.sort();
-        self.is_untold |= !own
-            .iter()
-            .map(|at| &at.url)
-            .eq(self.own.iter().map(|at| &at.url));
+        let new_urls = own.iter().map(|access| &access.url);
+        let old_urls = self.own.iter().map(|access| &access.url);
+        self.is_untold |= !new_urls.eq(old_urls);
         self.own = own;
     }
 
     /// Our boxes at markets that we no longer use otherwise.
     pub(crate) fn at_former_markets<'a>(
         &'a self,
-        ours: &'a [Market],
+        our_markets: &'a [Market],
     ) -> impl Iterator<Item = &'a MarketAccess> {
-        self.own.iter().filter(|at| {
-            !self.named.contains(&at.url) && ours.iter().all(|market| market.url != at.url)
+        self.own.iter().filter(|access| {
+            !self.named.contains(&access.url)
+                && our_markets.iter().all(|market| market.url != access.url)
         })
     }
 
     /// How we contact a market, if we have a box there.
     pub(crate) fn access_to(&self, market: &MarketUrl) -> Option<&MarketAccess> {
-        self.own.iter().find(|at| at.url == *market)
+        self.own.iter().find(|access| access.url == *market)
     }
 
     /// Our boxes, as a profile lists them.
@@ -110,9 +115,10 @@ impl Boxes {
 
     /// The peer's boxes at the markets where we have one too.
     pub fn shared(&self) -> impl Iterator<Item = (MarketAccess, BoxName)> {
-        self.theirs
-            .iter()
-            .filter_map(|its| Some((self.access_to(&its.market)?.clone(), its.name)))
+        self.theirs.iter().filter_map(|address| {
+            let access = self.access_to(&address.market)?;
+            Some((access.clone(), address.name))
+        })
     }
 
     /// Whether the peer can be called through a market.
@@ -135,49 +141,59 @@ pub fn slot(seed: &SecretKey) -> [u8; 16] {
     hmac16(seed, &[b"allod/kept-slot/1"])
 }
 
+/// The address of a seed's box at each of these markets.
 pub(crate) fn addresses(seed: &SecretKey, markets: &[MarketAccess]) -> Vec<BoxAddress> {
-    let address = |at: &MarketAccess| BoxAddress {
-        market: at.url.clone(),
-        name: BoxSecret::at(seed, &at.url).name(),
+    let address = |access: &MarketAccess| BoxAddress {
+        market: access.url.clone(),
+        name: BoxSecret::at(seed, &access.url).name(),
     };
     markets.iter().map(address).collect()
 }
 
-/// Opens and closes a seed's boxes, so that they are at the markets of `now` and no longer at those
-/// of `before`.
+/// Opens and closes a seed's boxes, so that they are at the `new` markets and no longer at the
+/// `old` ones.
 pub(crate) fn shift(
     tx: &mut Tx<'_>,
     seed: &SecretKey,
     serves: Serves,
-    before: &[MarketAccess],
-    now: &[MarketAccess],
+    old: &[MarketAccess],
+    new: &[MarketAccess],
 ) {
-    let own = |at: &MarketAccess| OwnBox {
-        market: at.clone(),
-        secret: BoxSecret::at(seed, &at.url),
+    let own_box = |access: &MarketAccess| OwnBox {
+        market: access.clone(),
+        secret: BoxSecret::at(seed, &access.url),
         serves,
     };
-    for gone in before
-        .iter()
-        .filter(|was| now.iter().all(|at| at.url != was.url))
-    {
-        tx.effect(Effect::Market(Errand::Close(own(gone))));
+
+    for access in old {
+        if !new.iter().any(|other| other.url == access.url) {
+            tx.effect(Effect::Market(Errand::Close(own_box(access))));
+        }
     }
 
-    for new in now.iter().filter(|at| !before.contains(at)) {
-        tx.effect(Effect::Market(Errand::Open(own(new))));
+    // A box is also opened again if only the way to contact its market has changed.
+    for access in new {
+        if !old.contains(access) {
+            tx.effect(Effect::Market(Errand::Open(own_box(access))));
+        }
     }
 }
 
-/// Ways to the boxes that an invitation names. Each has a fresh box for the answers, which links it
-/// to nothing else.
-pub(crate) fn routes_to(tx: &mut Tx<'_>, ours: &[Market], boxes: &[BoxAddress]) -> Vec<Route> {
-    let route = |to: &BoxAddress| Route {
-        market: markets::access(ours, &to.market),
-        to: to.name,
-        reply: BoxSecret::random(tx.rng),
-    };
-    boxes.iter().map(route).collect()
+/// Routes to the boxes that an invitation names. Each has a fresh box for the answers, which links
+/// it to nothing else.
+pub(crate) fn routes_to(
+    tx: &mut Tx<'_>,
+    our_markets: &[Market],
+    boxes: &[BoxAddress],
+) -> Vec<Route> {
+    boxes
+        .iter()
+        .map(|address| Route {
+            market: markets::access(our_markets, &address.market),
+            to: address.name,
+            reply: BoxSecret::random(tx.rng),
+        })
+        .collect()
 }
 
 /// A box that the peer no longer lists.

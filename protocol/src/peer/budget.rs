@@ -27,8 +27,9 @@ use crate::{
     },
 };
 
-/// What a row counts beside its texts, and what each of its selectors counts beside its own.
+/// What a row is charged in addition to its texts.
 pub(crate) const ROW_BYTES: u64 = 512;
+/// What each selector is charged in addition to its text.
 pub(crate) const SELECTOR_BYTES: u64 = 128;
 
 /// The separate budgets of one relationship.
@@ -45,6 +46,7 @@ pub(crate) enum Budget {
     Messages,
 }
 
+/// The bytes that were charged to each [`Budget`], in the order of its variants.
 #[derive(Default, Serialize, Deserialize)]
 struct SpentRow([u64; 7]);
 
@@ -59,8 +61,8 @@ impl Budget {
         bytes: u64,
     ) -> StoreResult<Option<u64>> {
         let key = Key::budgets(peer.id);
-        let mut row: SpentRow = tx.get(&key)?.unwrap_or_default();
-        let total = row.0[self as usize].saturating_add(bytes);
+        let SpentRow(mut spent) = tx.get(&key)?.unwrap_or_default();
+        let total = spent[self as usize].saturating_add(bytes);
 
         // The holder allows one period more than the lender uses, since their clocks differ.
         let periods = terms_since_pairing(tx, peer) + u128::from(self == Self::TheirGrants);
@@ -69,33 +71,32 @@ impl Budget {
             return Ok(None);
         }
 
-        row.0[self as usize] = total;
-        tx.put(&key, &row);
+        spent[self as usize] = total;
+        tx.put(&key, &SpentRow(spent));
         Ok(Some(total))
     }
 }
 
-/// What a case with these selectors and texts counts.
+/// The bytes that a case with these selectors and texts is charged.
 pub(crate) fn weight<'s>(selectors: impl IntoIterator<Item = &'s Selector>, texts: &[&str]) -> u64 {
-    let selectors = selectors
+    let selector_bytes: u64 = selectors
         .into_iter()
-        .map(|selector| SELECTOR_BYTES + selector.text().len() as u64);
-    ROW_BYTES
-        + selectors
-            .chain(texts.iter().map(|text| text.len() as u64))
-            .sum::<u64>()
+        .map(|selector| SELECTOR_BYTES + selector.text().len() as u64)
+        .sum();
+    let text_bytes: u64 = texts.iter().map(|text| text.len() as u64).sum();
+    ROW_BYTES + selector_bytes + text_bytes
 }
 
 /// The size that this peer's log may have now.
 pub(crate) fn log_max_bytes(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<u64> {
-    let first = if about::is_companys(tx)? {
+    let initial = if about::is_companys(tx)? {
         CUSTOMER_LOG_BYTES
     } else if Platform::of(tx)? == Platform::Phone {
         PHONE_LOG_BYTES
     } else {
         PEER_LOG_BYTES
     };
-    Ok(grown(first, terms_since_pairing(tx, peer)))
+    Ok(grown(initial, terms_since_pairing(tx, peer)))
 }
 
 /// What a peer's new log counts from the start, given the size of its former one.
@@ -113,8 +114,9 @@ pub(crate) fn carried_over_bytes(
     Ok(former_bytes.min(log_max_bytes(tx, peer)? - PHONE_LOG_BYTES / BUDGET_GROWTH))
 }
 
-fn grown(first: u64, periods: u128) -> u64 {
-    first.saturating_add(
-        (first / BUDGET_GROWTH).saturating_mul(periods.try_into().unwrap_or(u64::MAX)),
-    )
+/// A limit after it has grown for this many periods.
+fn grown(initial: u64, periods: u128) -> u64 {
+    let periods = u64::try_from(periods).unwrap_or(u64::MAX);
+    let growth = (initial / BUDGET_GROWTH).saturating_mul(periods);
+    initial.saturating_add(growth)
 }

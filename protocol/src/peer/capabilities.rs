@@ -55,28 +55,30 @@ pub(crate) fn peer_reads(
     if is_base(kind) && version == 1 && extras.even().next().is_none() {
         return Ok(true);
     }
-    Ok(Capabilities::of(tx, id)?.theirs.kinds.iter().any(|spoken| {
-        spoken.kind == kind
-            && spoken.version >= version
-            && extras.even().all(|number| spoken.extras.contains(&number))
+
+    let peer_kinds = Capabilities::of(tx, id)?.theirs.kinds;
+    Ok(peer_kinds.iter().any(|supported| {
+        supported.kind == kind
+            && supported.version >= version
+            && extras
+                .even()
+                .all(|number| supported.extras.contains(&number))
     }))
 }
 
 /// Replaces the peer's list.
 pub(crate) fn heard(tx: &mut Tx<'_>, id: RelationshipId, theirs: Speaks) -> StoreResult<()> {
-    Capabilities {
-        theirs,
-        too_old: None,
-        ..Capabilities::of(tx, id)?
-    }
-    .save(tx, id);
+    let mut capabilities = Capabilities::of(tx, id)?;
+    capabilities.theirs = theirs;
+    capabilities.too_old = None;
+    capabilities.save(tx, id);
     Ok(())
 }
 
 /// Turns the refusal of an entry that the peer cannot read into `None`, for entries that must not
 /// block the rest of their step.
-pub(crate) fn unless_too_old<T>(sent: StepResult<T>) -> StepResult<Option<T>> {
-    match sent {
+pub(crate) fn unless_too_old<T>(result: StepResult<T>) -> StepResult<Option<T>> {
+    match result {
         Err(StepError::Refused(Refusal::PeerTooOld { .. })) => Ok(None),
         other => other.map(Some),
     }

@@ -31,6 +31,7 @@ pub trait Listed {}
 
 /// The row that each side keeps of one case.
 pub trait Case: Coded + Listed {
+    /// The type of its id.
     type Id: ShortId;
     /// The number of its type in the statement after a restore.
     const TYPE: u16;
@@ -88,24 +89,27 @@ pub trait Case: Coded + Listed {
     fn agrees_with(&self, theirs: &Self) -> bool;
 
     /// Where its rows are stored.
-    fn prefix(shelf: Shelf) -> Key {
-        Key::table([Table::Cases, Table::EndedCases, Table::CaseIds][shelf as usize])
-            .and(&Self::TYPE.to_le_bytes())
+    fn prefix(section: Shelf) -> Key {
+        let table = match section {
+            Shelf::Open => Table::Cases,
+            Shelf::Ended => Table::EndedCases,
+            Shelf::Ids => Table::CaseIds,
+        };
+        Key::table(table).and(&Self::TYPE.to_le_bytes())
     }
 
     /// Stores a new case, with its shown id and its deadline.
     fn begin(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
-        let relationship = self.key().0;
-        let id = self.key().1.into();
-        if self.is_ours() {
-            tx.put(
-                &Self::prefix(Shelf::Ids).and(&id),
-                &ShownRow { relationship, id },
-            );
-            self.show_as(id.into());
+        let (relationship, id) = self.key();
+        let id: [u8; 16] = id.into();
+        let index = Self::prefix(Shelf::Ids);
+        let shown_id = if self.is_ours() {
+            tx.put(&index.and(&id), &ShownRow { relationship, id });
+            id
         } else {
-            self.show_as(short_id::enter(tx, Self::prefix(Shelf::Ids), relationship, id)?.into());
-        }
+            short_id::enter(tx, index, relationship, id)?
+        };
+        self.show_as(shown_id.into());
 
         if !Self::DUE_MOVES {
             set_deadline(self, tx);
@@ -117,12 +121,12 @@ pub trait Case: Coded + Listed {
 
     /// Writes the row. Ended cases are stored apart, so that listing the open ones stays cheap.
     fn save(&self, tx: &mut Tx<'_>) {
-        let open = place::<Self>(Shelf::Open, self.key());
+        let open_key = place::<Self>(Shelf::Open, self.key());
         if self.is_over() {
-            tx.delete(&open);
+            tx.delete(&open_key);
             tx.put(&place::<Self>(Shelf::Ended, self.key()), self);
         } else {
-            tx.put(&open, self);
+            tx.put(&open_key, self);
             if Self::DUE_MOVES {
                 set_deadline(self, tx);
             }
@@ -142,36 +146,40 @@ pub trait Case: Coded + Listed {
         Self::named_among(tx, beginning, |_| true)
     }
 
-    /// Like [`Case::named`], among the cases that `wanted` accepts.
+    /// Like [`Case::named`], among the cases that `accept` accepts.
     fn named_among(
         tx: &Tx<'_>,
         beginning: &str,
-        wanted: impl Fn(&Self) -> bool,
+        accept: impl Fn(&Self) -> bool,
     ) -> StepResult<Self> {
         let bytes = beginning
             .strip_prefix(Self::Id::LETTER)
             .and_then(id::whole_bytes)
             .ok_or_else(|| Self::not_found(beginning))?;
-        let mut fitting = Vec::new();
+
+        let mut candidates = Vec::new();
         for (key, row) in tx.scan_all::<ShownRow>(&Self::prefix(Shelf::Ids).and(&bytes))? {
             let shown = id::long(Self::Id::LETTER, &key.last_id());
-            if shown.starts_with(beginning) {
-                let case = Self::find(tx, row.relationship, row.id.into())?;
-                let case = case.ok_or_else(|| StoreFault::Damaged {
-                    detail: format!("{shown} is missing"),
-                })?;
-                if wanted(&case) {
-                    fitting.push((shown, case));
-                }
+            // The prefix has only whole bytes, so the last letters may still differ.
+            if !shown.starts_with(beginning) {
+                continue;
+            }
+            let Some(case) = Self::find(tx, row.relationship, row.id.into())? else {
+                let detail = format!("{shown} is missing");
+                return Err(StoreFault::Damaged { detail }.into());
+            };
+            if accept(&case) {
+                candidates.push((shown, case));
             }
         }
 
-        match fitting.len() {
-            0 => Err(Self::not_found(beginning).into()),
-            1 => Ok(fitting.remove(0).1),
-            _ => Err(
-                Refusal::ambiguous(beginning, fitting.into_iter().map(|(shown, _)| shown)).into(),
-            ),
+        if candidates.len() > 1 {
+            let ids = candidates.into_iter().map(|(shown, _)| shown);
+            return Err(Refusal::ambiguous(beginning, ids).into());
+        }
+        match candidates.pop() {
+            Some((_, case)) => Ok(case),
+            None => Err(Self::not_found(beginning).into()),
         }
     }
 
@@ -199,29 +207,33 @@ pub trait Case: Coded + Listed {
     }
 }
 
-/// The three places where a type of case has rows.
+/// The three tables in which a type of case has rows.
 #[derive(Clone, Copy, Debug)]
 pub enum Shelf {
+    /// The open cases.
     Open,
+    /// The cases that have ended.
     Ended,
+    /// The index from shown ids to cases.
     Ids,
 }
 
-fn place<C: Case>(shelf: Shelf, (relationship, id): (RelationshipId, C::Id)) -> Key {
-    C::prefix(shelf)
+fn place<C: Case>(table: Shelf, (relationship, id): (RelationshipId, C::Id)) -> Key {
+    C::prefix(table)
         .and(relationship.as_bytes())
         .and(&id.into())
 }
 
-fn rows<C: Case>(tx: &Tx<'_>, shelves: &[Shelf], within: &[u8]) -> StoreResult<Vec<C>> {
+fn rows<C: Case>(tx: &Tx<'_>, tables: &[Shelf], within: &[u8]) -> StoreResult<Vec<C>> {
     let mut cases = Vec::new();
-    for shelf in shelves {
-        cases.extend(tx.rows::<C>(&C::prefix(*shelf).and(within))?);
+    for table in tables {
+        cases.extend(tx.rows::<C>(&C::prefix(*table).and(within))?);
     }
     Ok(cases)
 }
 
-/// An earlier deadline of the case stays stored, and is dropped when its time comes.
+/// Schedules the case's deadline, if it has one. An earlier deadline of the case stays stored, and
+/// is dropped when its time comes.
 fn set_deadline<C: Case>(case: &C, tx: &mut Tx<'_>) {
     if let Some(due) = case.due() {
         let (relationship, id) = case.key();

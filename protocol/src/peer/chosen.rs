@@ -20,6 +20,7 @@ use crate::{
 /// What our side chose for one relationship.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Chosen {
+    /// The label of the customer's account, which our invitation carried.
     pub account: Option<String>,
     /// The name as it was typed. The petname differs if a number had to be appended.
     pub name: Option<String>,
@@ -38,33 +39,34 @@ impl Coded for WordRow {}
 impl Chosen {
     /// Replaces the labels of a relationship. An empty label counts as none.
     pub fn save(self, tx: &mut Tx<'_>, id: RelationshipId) -> StoreResult<()> {
-        let kept = |word: Option<String>| {
-            word.as_deref()
+        let clean = |label: Option<String>| {
+            label
+                .as_deref()
                 .map(normalised)
-                .filter(|word| !word.is_empty())
+                .filter(|label| !label.is_empty())
         };
-        let now = Self {
-            account: kept(self.account),
-            name: kept(self.name),
-            customer: kept(self.customer),
+        let new = Self {
+            account: clean(self.account),
+            name: clean(self.name),
+            customer: clean(self.customer),
         };
-        let before = Self::of(tx, id)?;
-        if before == now {
+        let old = Self::of(tx, id)?;
+        if old == new {
             return Ok(());
         }
 
-        for word in before.words() {
-            tx.delete(&index(tx, word).and(id.as_bytes()));
+        for label in old.words() {
+            tx.delete(&index(tx, label).and(id.as_bytes()));
         }
 
-        for word in now.words() {
-            tx.put(&index(tx, word).and(id.as_bytes()), &WordRow);
+        for label in new.words() {
+            tx.put(&index(tx, label).and(id.as_bytes()), &WordRow);
         }
 
-        if now == Self::default() {
+        if new == Self::default() {
             tx.delete(&Key::chosen(id));
         } else {
-            tx.put(&Key::chosen(id), &now);
+            tx.put(&Key::chosen(id), &new);
         }
         Ok(())
     }
@@ -75,8 +77,8 @@ impl Chosen {
     }
 
     /// The relationships that have this label. The match is case-sensitive.
-    pub(crate) fn holders(tx: &Tx<'_>, word: &str) -> StoreResult<Vec<RelationshipId>> {
-        let keys = tx.keys(&index(tx, &normalised(word)))?;
+    pub(crate) fn holders(tx: &Tx<'_>, label: &str) -> StoreResult<Vec<RelationshipId>> {
+        let keys = tx.keys(&index(tx, &normalised(label)))?;
         Ok(keys
             .into_iter()
             .map(|key| RelationshipId::from_bytes(key.last_id()))
@@ -100,10 +102,11 @@ impl Chosen {
 }
 
 /// A label as it is stored: trimmed, and in NFC.
-pub(crate) fn normalised(word: &str) -> String {
-    word.trim().nfc().collect()
+pub(crate) fn normalised(label: &str) -> String {
+    label.trim().nfc().collect()
 }
 
-fn index(tx: &Tx<'_>, word: &str) -> Key {
-    Key::table(Table::Chosen).and(&tx.petname_tag(word))
+/// The prefix under which the relationships with this label are indexed.
+fn index(tx: &Tx<'_>, label: &str) -> Key {
+    Key::table(Table::Chosen).and(&tx.petname_tag(label))
 }

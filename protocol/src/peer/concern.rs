@@ -24,7 +24,7 @@ use crate::{
     },
 };
 
-/// What a peer's messages showed.
+/// The stored warnings about a peer, which its messages gave rise to.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Noted {
     pub clock: Option<Concern>,
@@ -61,9 +61,9 @@ impl Noted {
 
 /// All current warnings about a peer.
 pub(crate) fn about(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Concern>> {
-    let noted = Noted::of(tx, peer.id)?;
+    let stored = Noted::of(tx, peer.id)?;
     let mut concerns = Vec::new();
-    if noted
+    if stored
         .false_claim_at
         .is_some_and(|at| tx.wall().since(at) < FALSE_CLAIM_SHOWN_FOR)
     {
@@ -71,8 +71,8 @@ pub(crate) fn about(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Concern
     }
 
     if matches!(peer.state, PeerState::Paired | PeerState::Restored) {
-        concerns.extend(noted.clock);
-        if noted.quota.is_exceeded {
+        concerns.extend(stored.clock);
+        if stored.quota.is_exceeded {
             concerns.push(Concern::OverQuota);
         }
         let age = age_of_keys(tx, peer)?;
@@ -83,11 +83,9 @@ pub(crate) fn about(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Concern
         }
     }
 
-    concerns.extend(
-        Capabilities::of(tx, peer.id)?
-            .too_old
-            .map(|_| Concern::Older),
-    );
+    if Capabilities::of(tx, peer.id)?.too_old.is_some() {
+        concerns.push(Concern::Older);
+    }
     if tx.has(&Key::backlog(peer.id))? {
         concerns.push(Concern::Newer);
     }
@@ -100,6 +98,7 @@ fn age_of_keys(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Duration> {
     }
     // A restore sets the date to zero to force a rotation. Such keys are as old as the log that the
     // restore began.
-    let first = log::kept(tx, peer, log::own(tx, peer)?.log, 1)?;
-    Ok(first.map_or(Duration::ZERO, |wire| tx.wall().since(wire.at)))
+    let own_log = log::own(tx, peer)?.log;
+    let first_entry = log::kept(tx, peer, own_log, 1)?;
+    Ok(first_entry.map_or(Duration::ZERO, |body| tx.wall().since(body.at)))
 }

@@ -11,7 +11,8 @@ use crate::{
     wire::doubt::{Doubt, Objection},
 };
 
-/// Part of a relationship's row. It is empty unless somebody restored a backup.
+/// The doubts of both sides, as part of a relationship's row. It is empty unless somebody restored
+/// a backup.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub struct Doubts {
     /// The peer was restored. While this is set it gets no values, and its entries wait. It is
@@ -19,6 +20,7 @@ pub struct Doubts {
     pub paused_until: Option<Timestamp>,
     /// When a second node last claimed to be the peer while the first was connected.
     pub(crate) rival_at: Option<Timestamp>,
+    /// The peer's offer of a new log, while that waits for approval.
     pub(crate) waiting: Option<WaitingOffer>,
     /// What the peer last wrote about us, and when it arrived.
     pub(crate) theirs: Option<(Doubt, Timestamp)>,
@@ -46,35 +48,38 @@ impl Doubts {
 
     /// The doubts to show, apart from a freeze.
     pub fn shown(&self, now: Timestamp) -> impl Iterator<Item = DoubtView> {
-        let is_recent = |at: &Timestamp| now.since(*at) < FORMER_KEYS_KEPT;
-        let waiting = self.offer_awaiting_approval(now);
-        let rival = if self.paused_until.is_some() {
-            "doubt-rival-let-in"
-        } else {
-            "doubt-rival"
-        };
+        let is_recent = |at: Timestamp| now.since(at) < FORMER_KEYS_KEPT;
+        let mut views = Vec::new();
+        let mut show = |id, at| views.push(DoubtView { id, at });
 
-        let all = [
-            waiting.map(|offer| ("doubt-backup-waits", Some(offer.backup_at))),
-            self.rival_at.filter(is_recent).map(|at| (rival, Some(at))),
-            self.paused_until.map(|until| ("doubt-paused", Some(until))),
-            match self.theirs {
-                Some((Doubt::Contested, _)) => Some(("doubt-we-are-contested", None)),
-                Some((Doubt::Rival, at)) if is_recent(&at) => {
-                    Some(("doubt-we-have-a-rival", Some(at)))
-                }
-                Some((Doubt::Paused { until }, _)) => Some(("doubt-we-are-paused", Some(until))),
-                Some((Doubt::Rival | Doubt::Lifted, _)) | None => None,
-            },
-            match self.objection {
-                Some(Objection::InUse) => Some(("doubt-we-are-connected", None)),
-                Some(Objection::NeedsYes) => Some(("doubt-we-need-a-yes", None)),
-                Some(Objection::Replaced) | None => None,
-            },
-        ];
+        // Our doubts about the peer.
+        if let Some(offer) = self.offer_awaiting_approval(now) {
+            show("doubt-backup-waits", Some(offer.backup_at));
+        }
+        if let Some(at) = self.rival_at
+            && is_recent(at)
+        {
+            match self.paused_until {
+                Some(_) => show("doubt-rival-let-in", Some(at)),
+                None => show("doubt-rival", Some(at)),
+            }
+        }
+        if let Some(until) = self.paused_until {
+            show("doubt-paused", Some(until));
+        }
 
-        all.into_iter()
-            .flatten()
-            .map(|(id, at)| DoubtView { id, at })
+        // The peer's doubts about us.
+        match self.theirs {
+            Some((Doubt::Contested, _)) => show("doubt-we-are-contested", None),
+            Some((Doubt::Rival, at)) if is_recent(at) => show("doubt-we-have-a-rival", Some(at)),
+            Some((Doubt::Paused { until }, _)) => show("doubt-we-are-paused", Some(until)),
+            Some((Doubt::Rival | Doubt::Lifted, _)) | None => {}
+        }
+        match self.objection {
+            Some(Objection::InUse) => show("doubt-we-are-connected", None),
+            Some(Objection::NeedsYes) => show("doubt-we-need-a-yes", None),
+            Some(Objection::Replaced) | None => {}
+        }
+        views.into_iter()
     }
 }

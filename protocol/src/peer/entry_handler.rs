@@ -45,7 +45,7 @@ pub trait EntryHandler: EntryKind {
 
     /// Applies the entry. An error drops the whole message that brought it.
     fn apply(
-        said: &Authorized<Self>,
+        entry: &Authorized<Self>,
         row: Self::Row,
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
@@ -54,7 +54,8 @@ pub trait EntryHandler: EntryKind {
     /// How the log shows it, whichever side wrote it. The default suits a kind with one line and no
     /// facts.
     fn line(&self, _names: &Names<'_, '_>) -> StoreResult<LogLine> {
-        Ok(LogLine::new(Self::LINES[0].0))
+        let (id, _facts) = Self::LINES[0];
+        Ok(LogLine::new(id))
     }
 
     /// Whether it belongs to the history of this grant.
@@ -66,7 +67,9 @@ pub trait EntryHandler: EntryKind {
 /// What becomes of an entry in a relationship that is frozen or closed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AfterEnd {
+    /// It is stored, and has no effect.
     Ignored,
+    /// It is applied as usual.
     Counts,
     /// It counts in a closed relationship only.
     UnlessFrozen,
@@ -75,16 +78,17 @@ pub enum AfterEnd {
 /// What became of a verified entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verdict {
+    /// It was authorized, and has taken effect.
     Applied,
     /// Only a newer program can read it.
     Unreadable,
-    /// It does not belong at this place of the log, or in this state of the relationship.
+    /// It does not belong at this position of the log, or in this state of the relationship.
     OutOfPlace,
     /// No stored row allows it.
     NotAllowed,
 }
 
-/// A peer's entry that passed authorization. Only `hear` creates one.
+/// A peer's entry that passed authorization. Only this module creates one.
 #[derive(Debug)]
 pub struct Authorized<T> {
     body: T,
@@ -113,7 +117,7 @@ impl<T> Authorized<T> {
         self.at
     }
 
-    /// Its place in the log.
+    /// Its sequence in the log.
     #[must_use]
     pub fn sequence(&self) -> u64 {
         self.sequence
@@ -133,7 +137,7 @@ pub(crate) fn hear<T: EntryHandler>(
     entry: &mut Verified,
 ) -> StepResult<Verdict> {
     let (body, extras) = match T::read(&entry.wire().bytes) {
-        Ok(read) => read,
+        Ok(decoded) => decoded,
         Err(DecodeError::Unknown | DecodeError::Newer(_)) => return Ok(Verdict::Unreadable),
         Err(DecodeError::Malformed | DecodeError::TooLarge) => {
             return Err(Misbehaviour::Malformed.into());
@@ -146,32 +150,36 @@ pub(crate) fn hear<T: EntryHandler>(
         return Ok(Verdict::NotAllowed);
     };
 
-    let said = Authorized {
+    let authorized = Authorized {
         body,
         extras,
         at: entry.wire().at,
         sequence: entry.sequence(),
         payload: entry.take_payload(),
     };
-    T::apply(&said, row, peer, tx)?;
+    T::apply(&authorized, row, peer, tx)?;
     Ok(Verdict::Applied)
 }
 
+/// Whether an entry of this kind may have this sequence, in the relationship's present state.
 fn state_allows<T: EntryHandler>(
     tx: &Tx<'_>,
     peer: &Relationship,
     sequence: u64,
     body: &T,
 ) -> StoreResult<bool> {
-    let first = [Paired::KIND, Resumed::KIND].contains(&T::KIND);
-    if first != (sequence == 1)
-        || first && (T::KIND == Resumed::KIND) != incarnation::is_resumed(tx, peer)?
-    {
+    // A log opens with `Resumed` after a restore and with `Paired` otherwise, and has neither
+    // later.
+    let is_opening = T::KIND == Paired::KIND || T::KIND == Resumed::KIND;
+    if is_opening != (sequence == 1) {
+        return Ok(false);
+    }
+    if is_opening && (T::KIND == Resumed::KIND) != incarnation::is_resumed(tx, peer)? {
         return Ok(false);
     }
 
     Ok(match peer.state {
-        PeerState::Pending => first || T::KIND == Closed::KIND,
+        PeerState::Pending => is_opening || T::KIND == Closed::KIND,
         PeerState::Paired | PeerState::Restored => true,
         PeerState::Frozen => body.after_end() == AfterEnd::Counts,
         PeerState::Closed => body.after_end() != AfterEnd::Ignored,
@@ -215,7 +223,9 @@ impl LogLine {
 
 /// Looks up what an entry names, within its relationship.
 pub struct Names<'a, 'tx> {
+    /// The transaction to read from.
     pub tx: &'a Tx<'tx>,
+    /// The relationship whose log is shown.
     pub peer: &'a Relationship,
 }
 

@@ -17,15 +17,16 @@ pub(crate) struct RuleRow {
 
 impl Coded for RuleRow {}
 
+/// Reads the row that says whose home this is, if it was written.
 pub(crate) fn rule(tx: &Tx<'_>) -> StoreResult<Option<RuleRow>> {
     tx.get(&Key::meta("about"))
 }
 
-/// Whether this home keeps records about others.
+/// Whether this is a company's home, which keeps records about others.
 pub(crate) fn is_companys(tx: &Tx<'_>) -> StoreResult<bool> {
-    if let Some(known) = tx.companys.get() {
-        return Ok(*known);
+    if let Some(cached) = tx.companys.get() {
+        return Ok(*cached);
     }
-    let found = rule(tx)?.is_some_and(|rule| rule.companys);
-    Ok(*tx.companys.get_or_init(|| found))
+    let is_company = rule(tx)?.is_some_and(|rule| rule.companys);
+    Ok(*tx.companys.get_or_init(|| is_company))
 }

@@ -39,7 +39,7 @@ pub struct Incarnation {
     /// The backup that we were restored from doubted that the peer was genuine.
     pub(crate) was_doubted: bool,
     /// The gifts that cover the records which a company gave while it waited. They are made once
-    /// the peer is heard.
+    /// the peer has synced.
     pub(crate) owed: Vec<(Selector, Purpose)>,
 }
 
@@ -63,7 +63,7 @@ impl Incarnation {
         }))
     }
 
-    /// Whether this side was restored and has not heard the other since.
+    /// Whether this side was restored and has not received the other's new log since.
     #[must_use]
     pub fn waits(&self) -> bool {
         self.waits
@@ -71,9 +71,9 @@ impl Incarnation {
 
     /// The offer of our new log, until the other side has received it.
     #[must_use]
-    pub fn offer(&self, own: LogId) -> Option<Offer> {
+    pub fn offer(&self, own_log: LogId) -> Option<Offer> {
         self.offer.as_ref().map(|chain| Offer {
-            log: own,
+            log: own_log,
             chain: *chain.bytes(),
         })
     }
@@ -103,29 +103,31 @@ impl Incarnation {
 /// An ended log, with its final position.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct FormerLog {
+    /// Its id.
     pub log: LogId,
     /// Whether it was our log.
     pub sent: bool,
+    /// The sequence after that of its last entry.
     pub next: u64,
+    /// The hash of its last entry's header.
     pub last: Hash,
 }
 
-/// Whether this side was restored and has not heard the other since.
+/// Whether this side was restored and has not received the other's new log since.
 pub(crate) fn waits(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
     Ok(Incarnation::of(tx, relationship)?.is_some_and(|row| row.waits))
 }
 
 /// The peer's route id of the pairing, which every copy of its home knows.
 pub(crate) fn their_first_route(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<RouteId> {
-    let row = Incarnation::of(tx, relationship)?;
-    Ok(row.map_or_else(
-        || relationship.speaking().their_route,
-        |row| row.their_route,
-    ))
+    Ok(match Incarnation::of(tx, relationship)? {
+        Some(row) => row.their_route,
+        None => relationship.speaking().their_route,
+    })
 }
 
-/// Whether a restore keeps the peer's values from us: it has not been heard since ours, or one side
-/// has paused the other.
+/// Whether a restore keeps the peer's values from us: it has not synced since ours, or one side has
+/// paused the other.
 pub(crate) fn is_paused(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
     let has_pause = relationship.is_paused_there() || relationship.doubts.paused_until.is_some();
     Ok(match relationship.state {
@@ -152,17 +154,10 @@ pub(crate) fn forget_routes(
     relationship: &Relationship,
     below: u32,
 ) -> StoreResult<()> {
-    let first = Incarnation::of(tx, relationship)?;
-    for old in relationship
-        .key_sets
-        .iter()
-        .filter(|set| set.generation < below)
-    {
-        if first
-            .as_ref()
-            .is_none_or(|first| first.my_route != old.my_route)
-        {
-            tx.delete(&Key::route(old.my_route));
+    let first_route = Incarnation::of(tx, relationship)?.map(|row| row.my_route);
+    for key_set in &relationship.key_sets {
+        if key_set.generation < below && Some(key_set.my_route) != first_route {
+            tx.delete(&Key::route(key_set.my_route));
         }
     }
     Ok(())
@@ -176,14 +171,13 @@ pub(crate) fn former(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Ve
 
 /// All logs of a relationship, those that ended first: (log, `sent` or `received`).
 pub fn logs(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Vec<(LogId, &'static str)>> {
-    let word = |sent| if sent { "sent" } else { "received" };
-    let former = former(tx, relationship)?;
-    let mut logs: Vec<_> = former
-        .iter()
-        .map(|former| (former.log, word(former.sent)))
-        .collect();
-    logs.push((log::own(tx, relationship)?.log, word(true)));
-    logs.push((log::theirs(tx, relationship)?.log, word(false)));
+    let mut logs = Vec::new();
+    for ended in former(tx, relationship)? {
+        let direction = if ended.sent { "sent" } else { "received" };
+        logs.push((ended.log, direction));
+    }
+    logs.push((log::own(tx, relationship)?.log, "sent"));
+    logs.push((log::theirs(tx, relationship)?.log, "received"));
     Ok(logs)
 }
 

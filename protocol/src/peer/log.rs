@@ -40,11 +40,14 @@ use crate::{
 /// The position of our log to one peer.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct OwnLog {
+    /// Its id.
     pub log: LogId,
     /// The sequence of the next entry.
     pub next: u64,
+    /// The hash of its newest header, or zeros if it is empty.
     #[serde(deserialize_with = "crate::model::codec::array")]
     pub last: Hash,
+    /// The ratchet from which the next entry's keys are derived.
     chain: StoredKey,
     /// The peer has verified everything up to here, durably.
     pub acknowledged: u64,
@@ -53,14 +56,18 @@ pub struct OwnLog {
 /// The position of a peer's log to us.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct TheirLog {
+    /// Its id.
     pub log: LogId,
     /// The sequence of the next entry that we can accept.
     pub next: u64,
+    /// The hash of the newest header that we verified, or zeros if there is none.
     #[serde(deserialize_with = "crate::model::codec::array")]
     pub last: Hash,
+    /// The ratchet from which the next entry's keys are derived.
     chain: StoredKey,
     /// The newest head that we rely on. It never goes back.
     pub head: Option<KnownHead>,
+    /// When we last heard from the peer, by our clock.
     pub last_seen: Option<Timestamp>,
     /// How far its newest entry acknowledges a log of ours.
     receipt: Option<(LogId, u64)>,
@@ -74,8 +81,8 @@ impl OwnLog {
         self.acknowledged + 1 < self.next
     }
 
-    /// The entry of this log that tells what an entry of ours told. For one of an ended log that is
-    /// the statement.
+    /// The sequence in this log that stands for an entry of ours. An entry of an ended log is
+    /// replaced by the statement, which is the first entry.
     pub(crate) fn sequence_of(&self, (log, sequence): (LogId, u64)) -> u64 {
         if log == self.log { sequence } else { 1 }
     }
@@ -109,14 +116,26 @@ impl TheirLog {
 /// A head that was verified, with all entries up to it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct KnownHead {
+    /// The sequence of the log's newest entry at that time.
     pub sequence: u64,
+    /// When it was signed, by its writer's clock.
     pub at: Timestamp,
+    /// Until when we may rely on it.
     pub until: Timestamp,
+}
+
+impl KnownHead {
+    /// Compares sequences first, since a longer log was signed later, whatever its writer's clock
+    /// showed.
+    fn is_newer_than(self, other: Self) -> bool {
+        (self.sequence, self.at, self.until) > (other.sequence, other.at, other.until)
+    }
 }
 
 impl Coded for OwnLog {}
 impl Coded for TheirLog {}
 
+/// The key of one entry's body, which is stored so that the body can be read again.
 #[derive(Debug, Serialize, Deserialize)]
 struct BodyKey(StoredKey);
 
@@ -131,7 +150,7 @@ pub struct Verified {
 }
 
 impl Verified {
-    /// Its place in the log.
+    /// Its sequence in the log.
     #[must_use]
     pub fn sequence(&self) -> u64 {
         self.sequence
@@ -168,26 +187,32 @@ pub enum Received {
 }
 
 /// Makes the rows of both logs of a new relationship.
-pub fn create(tx: &mut Tx<'_>, relationship: &Relationship, mine: StoredKey, theirs: StoredKey) {
+pub fn create(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    own_chain: StoredKey,
+    peer_chain: StoredKey,
+) {
     let own = OwnLog {
         log: relationship.my_log,
         next: 1,
         last: [0; 32],
-        chain: mine,
+        chain: own_chain,
         acknowledged: 0,
     };
     tx.put(&Key::own_log(relationship.id), &own);
-    let their = TheirLog {
+
+    let peer_log = TheirLog {
         log: relationship.their_log,
         next: 1,
         last: [0; 32],
-        chain: theirs,
+        chain: peer_chain,
         size_bytes: 0,
         head: None,
         last_seen: None,
         receipt: None,
     };
-    tx.put(&Key::their_log(relationship.id), &their);
+    tx.put(&Key::their_log(relationship.id), &peer_log);
 }
 
 /// Begins a new log of ours, and returns its first chain value. The former log is kept unchanged.
@@ -216,7 +241,7 @@ pub(crate) fn begin_theirs(
     let last_seen = former.last_seen;
     let size_bytes = budget::carried_over_bytes(tx, relationship, former.size_bytes)?;
     let chain = StoredKey::from_bytes(chain);
-    let their = TheirLog {
+    let peer_log = TheirLog {
         log,
         next: 1,
         last: [0; 32],
@@ -226,31 +251,33 @@ pub(crate) fn begin_theirs(
         receipt: None,
         size_bytes,
     };
-    tx.put(&Key::their_log(relationship.id), &their);
+    tx.put(&Key::their_log(relationship.id), &peer_log);
     Ok(())
 }
 
 /// Removes both logs of a relationship that was never confirmed: they hold one entry a side at
 /// most.
 pub fn erase(tx: &mut Tx<'_>, relationship: &Relationship) -> StoreResult<()> {
-    for log in [relationship.my_log, relationship.their_log].map(|log| relationship.id.scope(log)) {
+    for log in [relationship.my_log, relationship.their_log] {
+        let log = relationship.id.scope(log);
         for (key, _) in tx.scan_raw(&Key::entries_of(log), None, 64)? {
             tx.delete(&key);
         }
         tx.delete(&Key::entry_key(log, 1, EntryPart::Body));
     }
+
     tx.delete(&Key::vocabulary(relationship.id));
     tx.delete(&Key::own_log(relationship.id));
     tx.delete(&Key::their_log(relationship.id));
     Ok(())
 }
 
-/// Our own log's row.
+/// Reads the position of our log.
 pub fn own(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<OwnLog> {
     tx.get(&Key::own_log(relationship.id))?.ok_or_else(missing)
 }
 
-/// The other side's log's row.
+/// Reads the position of the peer's log.
 pub fn theirs(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<TheirLog> {
     tx.get(&Key::their_log(relationship.id))?
         .ok_or_else(missing)
@@ -262,6 +289,93 @@ fn missing() -> StoreFault {
 
 fn their_entry_missing() -> StoreFault {
     StoreFault::damaged("an entry is missing")
+}
+
+/// The keys of one entry, and the position that its seals bind it to.
+struct EntryCipher<'a> {
+    /// The hash of the pairing handshake.
+    tag: &'a Hash,
+    log: LogId,
+    sequence: u64,
+    previous: Hash,
+    body_key: SecretKey,
+    payload_key: SecretKey,
+}
+
+impl<'a> EntryCipher<'a> {
+    /// Advances a log's ratchet by one entry. Returns that entry's cipher and the next chain value.
+    fn derive(
+        relationship: &'a Relationship,
+        log: LogId,
+        sequence: u64,
+        previous: Hash,
+        chain: &StoredKey,
+    ) -> (Self, StoredKey) {
+        let (next_chain, body_key, payload_key) =
+            ChainValue::from_bytes(*chain.bytes()).step(log.as_bytes(), sequence);
+        let cipher = Self {
+            tag: &relationship.tag,
+            log,
+            sequence,
+            previous,
+            body_key,
+            payload_key,
+        };
+        (cipher, StoredKey::from_bytes(&next_chain.to_bytes()))
+    }
+
+    fn aad(&self, part: &'static [u8]) -> Vec<u8> {
+        entry_aad(part, self.tag, self.log, self.sequence, &self.previous)
+    }
+
+    fn seal_body(&self, body: &WireBody, rng: &mut dyn CryptoRng) -> Vec<u8> {
+        let aad = self.aad(b"body");
+        seal(
+            &self.body_key,
+            Domain::EntryBody,
+            &aad,
+            &body.encode(),
+            Padding::Padme,
+            rng,
+        )
+    }
+
+    fn seal_payload(&self, payload: &[u8], rng: &mut dyn CryptoRng) -> Vec<u8> {
+        let aad = self.aad(b"payload");
+        seal(
+            &self.payload_key,
+            Domain::EntryPayload,
+            &aad,
+            payload,
+            Padding::Padme,
+            rng,
+        )
+    }
+
+    fn open_body(&self, sealed: &[u8]) -> Result<WireBody, Misbehaviour> {
+        let aad = self.aad(b"body");
+        let plain = open(
+            &self.body_key,
+            Domain::EntryBody,
+            &aad,
+            sealed,
+            Padding::Padme,
+        )
+        .map_err(|_| Misbehaviour::Forged)?;
+        WireBody::decode(&plain).map_err(|_| Misbehaviour::Malformed)
+    }
+
+    fn open_payload(&self, sealed: &[u8]) -> Result<Zeroizing<Vec<u8>>, Misbehaviour> {
+        let aad = self.aad(b"payload");
+        open(
+            &self.payload_key,
+            Domain::EntryPayload,
+            &aad,
+            sealed,
+            Padding::Padme,
+        )
+        .map_err(|_| Misbehaviour::Forged)
+    }
 }
 
 /// Appends an entry to our log, and returns its sequence. It is sent after the step is committed.
@@ -292,7 +406,8 @@ pub fn append_with(
     append_draft(tx, relationship, body.into(), extras, payload)
 }
 
-/// It is not generic, so that it is compiled once for all kinds of bodies.
+/// Seals, signs and stores the next entry of our log. It is not generic, so that it is compiled
+/// once for all kinds of bodies.
 fn append_draft(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -314,43 +429,23 @@ fn append_draft(
     }
 
     let own = own(tx, relationship)?;
-    let their = theirs(tx, relationship)?;
+    let peer_log = theirs(tx, relationship)?;
     let sequence = own.next;
-    let (chain, body_key, payload_key) =
-        ChainValue::from_bytes(*own.chain.bytes()).step(own.log.as_bytes(), sequence);
-    let plain = WireBody {
+    let wire_body = WireBody {
         kind: body.kind,
         at: tx.wall(),
         acknowledged: Acknowledged {
-            log: their.log,
-            sequence: their.next - 1,
-            hash: their.last,
+            log: peer_log.log,
+            sequence: peer_log.next - 1,
+            hash: peer_log.last,
         },
         bytes: extras.behind(body.bytes),
-    }
-    .encode();
-    let aad = entry_aad(b"body", &relationship.tag, own.log, sequence, &own.last);
+    };
 
-    let sealed_body = seal(
-        &body_key,
-        Domain::EntryBody,
-        &aad,
-        &plain,
-        Padding::Padme,
-        tx.rng,
-    );
-
-    let sealed_payload = payload.map(|payload| {
-        let aad = entry_aad(b"payload", &relationship.tag, own.log, sequence, &own.last);
-        seal(
-            &payload_key,
-            Domain::EntryPayload,
-            &aad,
-            payload,
-            Padding::Padme,
-            tx.rng,
-        )
-    });
+    let (cipher, next_chain) =
+        EntryCipher::derive(relationship, own.log, sequence, own.last, &own.chain);
+    let sealed_body = cipher.seal_body(&wire_body, tx.rng);
+    let sealed_payload = payload.map(|payload| cipher.seal_payload(payload, tx.rng));
 
     let header = Header {
         log: own.log,
@@ -361,7 +456,6 @@ fn append_draft(
         payload_hash: None,
         payload_bytes: sealed_payload.as_deref().map_or(0, length),
     };
-
     if !header.is_within_limits() {
         return Err(Refusal::TooMuchToSay {}.into());
     }
@@ -373,7 +467,7 @@ fn append_draft(
         &header,
         &signature,
         sealed_body,
-        &body_key,
+        &cipher.body_key,
     );
 
     if let Some(sealed) = sealed_payload {
@@ -386,7 +480,7 @@ fn append_draft(
     let own = OwnLog {
         next: sequence + 1,
         last: header.hash(),
-        chain: StoredKey::from_bytes(&chain.to_bytes()),
+        chain: next_chain,
         ..own
     };
     tx.put(&Key::own_log(relationship.id), &own);
@@ -398,6 +492,7 @@ fn length(bytes: &[u8]) -> u32 {
     u32::try_from(bytes.len()).expect("entries are capped far below 4 GiB")
 }
 
+/// Stores an entry's signed header, its sealed body and the body's key.
 fn keep(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -436,10 +531,10 @@ pub(crate) fn change_their_chain(
     relationship: &Relationship,
     chain: StoredKey,
 ) -> StoreResult<()> {
-    let their = theirs(tx, relationship)?;
+    let peer_log = theirs(tx, relationship)?;
     tx.put(
         &Key::their_log(relationship.id),
-        &TheirLog { chain, ..their },
+        &TheirLog { chain, ..peer_log },
     );
     Ok(())
 }
@@ -453,7 +548,7 @@ pub(crate) fn recover_their_chain(
 ) -> StoreResult<()> {
     let mut chain = ChainValue::from_bytes(offer.chain);
     for sequence in 1..theirs(tx, relationship)?.next {
-        chain = chain.step(offer.log.as_bytes(), sequence).0;
+        (chain, _, _) = chain.step(offer.log.as_bytes(), sequence);
     }
     change_their_chain(tx, relationship, StoredKey::from_bytes(&chain.to_bytes()))
 }
@@ -475,75 +570,45 @@ pub fn receive(
     let header = entry
         .verified(&relationship.their_key())
         .ok_or(Misbehaviour::Forged)?;
-    let their = theirs(tx, relationship)?;
-    if header.log != their.log {
+    let peer_log = theirs(tx, relationship)?;
+    if header.log != peer_log.log {
         return Err(Misbehaviour::NotAllowed.into());
     }
 
-    if header.sequence < their.next {
-        let kept = pruned::header(tx, relationship.id.scope(their.log), header.sequence)?;
-        if kept.is_none_or(|kept| kept.hash() == header.hash()) {
+    let log = relationship.id.scope(peer_log.log);
+    if header.sequence < peer_log.next {
+        let stored = pruned::header(tx, log, header.sequence)?;
+        if stored.is_none_or(|stored| stored.hash() == header.hash()) {
             return Ok(Received::Known);
         }
-        keep_fork_proof(tx, relationship.id.scope(their.log), header.sequence, entry)?;
+        keep_fork_proof(tx, log, header.sequence, entry)?;
         return Ok(Received::Fork);
     }
 
-    if header.sequence > their.next {
+    if header.sequence > peer_log.next {
         return Ok(Received::TooEarly);
     }
 
-    if header.previous != their.last {
+    if header.previous != peer_log.last {
         // It follows a different header than the one that we verified, so its signer has two
         // histories.
-        keep_fork_proof(
-            tx,
-            relationship.id.scope(their.log),
-            header.sequence - 1,
-            entry,
-        )?;
+        keep_fork_proof(tx, log, header.sequence - 1, entry)?;
         return Ok(Received::Fork);
     }
 
-    let (chain, body_key, payload_key) =
-        ChainValue::from_bytes(*their.chain.bytes()).step(their.log.as_bytes(), header.sequence);
-    let aad = entry_aad(
-        b"body",
-        &relationship.tag,
-        their.log,
+    let (cipher, next_chain) = EntryCipher::derive(
+        relationship,
+        peer_log.log,
         header.sequence,
-        &their.last,
+        peer_log.last,
+        &peer_log.chain,
     );
-
-    let plain = open(
-        &body_key,
-        Domain::EntryBody,
-        &aad,
-        &entry.body,
-        Padding::Padme,
-    )
-    .map_err(|_| Misbehaviour::Forged)?;
-    let wire = WireBody::decode(&plain).map_err(|_| Misbehaviour::Malformed)?;
-    let receipt = receipt::checked(tx, relationship, &their, &wire.acknowledged)?;
-
+    let wire = cipher.open_body(&entry.body)?;
+    let receipt = receipt::checked(tx, relationship, &peer_log, &wire.acknowledged)?;
     let payload = if entry.payload.is_empty() {
         None
     } else {
-        let aad = entry_aad(
-            b"payload",
-            &relationship.tag,
-            their.log,
-            header.sequence,
-            &their.last,
-        );
-        let opened = open(
-            &payload_key,
-            Domain::EntryPayload,
-            &aad,
-            &entry.payload,
-            Padding::Padme,
-        );
-        Some(opened.map_err(|_| Misbehaviour::Forged)?)
+        Some(cipher.open_payload(&entry.payload)?)
     };
 
     let signature: &[u8; 64] = entry
@@ -557,20 +622,19 @@ pub fn receive(
         &header,
         signature,
         entry.body.clone(),
-        &body_key,
+        &cipher.body_key,
     );
 
-    let their = TheirLog {
+    let charged_bytes = budget::ROW_BYTES + entry.size_bytes() as u64;
+    let peer_log = TheirLog {
         next: header.sequence + 1,
         last: header.hash(),
-        chain: StoredKey::from_bytes(&chain.to_bytes()),
+        chain: next_chain,
         receipt,
-        size_bytes: their
-            .size_bytes
-            .saturating_add(budget::ROW_BYTES + entry.size_bytes() as u64),
-        ..their
+        size_bytes: peer_log.size_bytes.saturating_add(charged_bytes),
+        ..peer_log
     };
-    tx.put(&Key::their_log(relationship.id), &their);
+    tx.put(&Key::their_log(relationship.id), &peer_log);
     Ok(Received::New(Box::new(Verified {
         sequence: header.sequence,
         wire,
@@ -603,13 +667,12 @@ pub(crate) fn open_first(
     first
         .verified(&relationship.their_key())
         .ok_or(Misbehaviour::Forged)?;
-    let (_, key, _) = ChainValue::from_bytes(offer.chain).step(offer.log.as_bytes(), 1);
-    let aad = entry_aad(b"body", &relationship.tag, offer.log, 1, &[0; 32]);
-    let plain = open(&key, Domain::EntryBody, &aad, &first.body, Padding::Padme)
-        .map_err(|_| Misbehaviour::Forged)?;
-    WireBody::decode(&plain).map_err(|_| Misbehaviour::Malformed)
+    let chain = StoredKey::from_bytes(&offer.chain);
+    let (cipher, _) = EntryCipher::derive(relationship, offer.log, 1, [0; 32], &chain);
+    cipher.open_body(&first.body)
 }
 
+/// Stores our signed header at this sequence together with an entry that contradicts it.
 fn keep_fork_proof(
     tx: &mut Tx<'_>,
     log: Scoped<LogId>,
@@ -624,6 +687,7 @@ fn keep_fork_proof(
     Ok(())
 }
 
+/// Stores our signed header at this sequence together with a head that contradicts it.
 fn keep_head_proof(
     tx: &mut Tx<'_>,
     log: Scoped<LogId>,
@@ -640,7 +704,7 @@ fn keep_head_proof(
     Ok(())
 }
 
-/// The header of an entry that is kept.
+/// Reads the header of a stored entry.
 pub fn kept_header(tx: &Tx<'_>, log: Scoped<LogId>, sequence: u64) -> StoreResult<Option<Header>> {
     let Some(stored) = tx.get_raw(&Key::entry(log, sequence, EntryPart::Header))? else {
         return Ok(None);
@@ -653,7 +717,7 @@ pub fn kept_header(tx: &Tx<'_>, log: Scoped<LogId>, sequence: u64) -> StoreResul
         .ok_or_else(|| StoreFault::damaged("an entry's header cannot be read"))
 }
 
-/// One of our entries as it is sent, or one of theirs as it was received.
+/// Reads one of our entries as it is sent, or one of the peer's as it was received.
 pub fn wire_entry(
     tx: &Tx<'_>,
     log: Scoped<LogId>,
@@ -682,7 +746,7 @@ pub fn wire_entry(
     }))
 }
 
-/// An entry's body, opened with its kept key.
+/// Reads a stored entry's body, and opens it with its stored key.
 pub fn kept(
     tx: &Tx<'_>,
     relationship: &Relationship,
@@ -698,23 +762,18 @@ pub fn kept(
     let sealed = tx
         .get_raw(&Key::entry(scoped, sequence, EntryPart::Body))?
         .ok_or_else(damaged)?;
-    let key: BodyKey = tx
+    let BodyKey(key) = tx
         .get(&Key::entry_key(scoped, sequence, EntryPart::Body))?
         .ok_or_else(damaged)?;
+
     let aad = entry_aad(b"body", &relationship.tag, log, sequence, &header.previous);
-    let plain = open(
-        &key.0.key(),
-        Domain::EntryBody,
-        &aad,
-        &sealed,
-        Padding::Padme,
-    )
-    .map_err(|_| damaged())?;
+    let plain = open(&key.key(), Domain::EntryBody, &aad, &sealed, Padding::Padme)
+        .map_err(|_| damaged())?;
     let wire = WireBody::decode(&plain).map_err(|_| damaged())?;
     Ok(Some(wire))
 }
 
-/// An entry's body, if it is of this kind.
+/// Reads and decodes a stored entry's body, if it is of this kind.
 pub(crate) fn kept_as<T: EntryKind>(
     tx: &Tx<'_>,
     peer: &Relationship,
@@ -771,70 +830,75 @@ pub fn receive_head(
     let head = signed
         .verified(&relationship.their_key())
         .ok_or(Misbehaviour::Forged)?;
-    let mut their = theirs(tx, relationship)?;
-    if head.log != their.log {
+    let mut peer_log = theirs(tx, relationship)?;
+    if head.log != peer_log.log {
         return Err(Misbehaviour::NotAllowed.into());
     }
-    if head.sequence >= their.next {
+    if head.sequence >= peer_log.next {
         return Ok(HeadReceived::Ahead);
     }
 
-    let kept = if head.sequence == 0 {
+    let our_hash = if head.sequence == 0 {
         [0; 32]
-    } else if head.sequence + 1 == their.next {
-        their.last
+    } else if head.sequence + 1 == peer_log.next {
+        peer_log.last
     } else if let Some(header) =
-        pruned::header(tx, relationship.id.scope(their.log), head.sequence)?
+        pruned::header(tx, relationship.id.scope(peer_log.log), head.sequence)?
     {
         header.hash()
     } else {
         return Ok(HeadReceived::Old);
     };
 
-    if kept != head.hash {
-        keep_head_proof(tx, relationship.id.scope(their.log), head.sequence, signed)?;
+    if our_hash != head.hash {
+        keep_head_proof(
+            tx,
+            relationship.id.scope(peer_log.log),
+            head.sequence,
+            signed,
+        )?;
         return Ok(HeadReceived::Fork);
     }
     if head.at > tx.wall().after(CLOCK_AHEAD_MAX) {
         return Ok(HeadReceived::FromTheFuture);
     }
 
-    if their
+    if peer_log
         .head
         .is_some_and(|known| head.sequence < known.sequence)
     {
         return Ok(HeadReceived::Lower);
     }
 
-    // Requests and answers of one session can overtake each other, so a head below what we verified
-    // is only stale. A longer log was signed later, whatever its writer's clock showed.
-    let age = (head.sequence, head.at, head.until);
-    if head.sequence + 1 < their.next
-        || their
-            .head
-            .is_some_and(|known| age <= (known.sequence, known.at, known.until))
-    {
-        return Ok(HeadReceived::Old);
-    }
-
-    their.head = Some(KnownHead {
+    let received = KnownHead {
         sequence: head.sequence,
         at: head.at,
         until: head.until,
-    });
+    };
+    // Requests and answers of one session can overtake each other, so a head below what we verified
+    // is only stale.
+    let is_stale = head.sequence + 1 < peer_log.next;
+    if is_stale
+        || peer_log
+            .head
+            .is_some_and(|known| !received.is_newer_than(known))
+    {
+        return Ok(HeadReceived::Old);
+    }
+    peer_log.head = Some(received);
 
     // This is stored now because a crash skips the end of the session, and the lease shown for the
     // peer depends on it.
-    their.last_seen = Some(tx.wall());
-    tx.put(&Key::their_log(relationship.id), &their);
+    peer_log.last_seen = Some(tx.wall());
+    tx.put(&Key::their_log(relationship.id), &peer_log);
     Ok(HeadReceived::Level)
 }
 
-/// Notes that the peer was heard.
+/// Records that we have just heard from the peer.
 pub fn heard(tx: &mut Tx<'_>, relationship: &Relationship) -> StoreResult<()> {
-    let mut their = theirs(tx, relationship)?;
-    their.last_seen = Some(tx.wall());
-    tx.put(&Key::their_log(relationship.id), &their);
+    let mut peer_log = theirs(tx, relationship)?;
+    peer_log.last_seen = Some(tx.wall());
+    tx.put(&Key::their_log(relationship.id), &peer_log);
     Ok(())
 }
 

@@ -21,6 +21,7 @@ use crate::{
 /// One market of ours.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Market {
+    /// Its address.
     pub url: MarketUrl,
     /// The URL of the proxy through which it is contacted.
     pub proxy: Option<String>,
@@ -31,6 +32,7 @@ pub struct Market {
 }
 
 impl Market {
+    /// How it may be contacted: at any address, and through its proxy.
     #[must_use]
     pub fn access(&self) -> MarketAccess {
         MarketAccess {
@@ -105,40 +107,42 @@ pub(crate) const SHARED: Sort = Sort {
     },
     read: |tx, _| Ok(Row::stored(tx)?.map(|row| row.encode())),
     adopt: |tx, _, bytes| {
-        bytes
-            .map(shared::decode::<Row>)
-            .transpose()?
-            .unwrap_or_default()
-            .save(tx)?;
+        let row = match bytes {
+            Some(bytes) => shared::decode(bytes)?,
+            None => Row::default(),
+        };
+        row.save(tx)?;
         Ok(())
     },
 };
 
 /// Our markets, in ascending order of address.
 pub(crate) fn ours(tx: &Tx<'_>) -> StoreResult<Vec<Market>> {
-    Ok(Row::stored(tx)?.unwrap_or_default().0)
+    let Row(markets) = Row::stored(tx)?.unwrap_or_default();
+    Ok(markets)
 }
 
 /// How a market that somebody named may be contacted: like our own if it is one, else only at a
 /// public address.
 #[must_use]
 pub fn access(ours: &[Market], url: &MarketUrl) -> MarketAccess {
-    let own = ours.iter().find(|market| market.url == *url);
-    own.map_or_else(
-        || MarketAccess {
+    match ours.iter().find(|market| market.url == *url) {
+        Some(market) => market.access(),
+        None => MarketAccess {
             url: url.clone(),
             named_by: NamedBy::Others,
         },
-        Market::access,
-    )
+    }
 }
 
 /// Lists or changes our markets. The output is the list afterwards.
 #[derive(Debug)]
 pub enum Markets {
+    /// Changes nothing.
     List,
     /// Adds a market, or replaces the one with the same address.
     Add(Market),
+    /// Removes the market with this address.
     Remove(MarketUrl),
 }
 
@@ -149,25 +153,32 @@ impl Task for Markets {
         let mut markets = ours(tx)?;
         match self {
             Self::List => return Ok(markets),
-            Self::Add(market) => match markets.binary_search_by(|known| known.url.cmp(&market.url))
-            {
-                Ok(index) => markets[index] = market,
-                Err(_) if markets.len() >= MARKETS_MAX => {
-                    return Err(Refusal::TooManyMarkets {
-                        most: MARKETS_MAX as u64,
+            Self::Add(market) => add_or_replace(&mut markets, market)?,
+            Self::Remove(url) => {
+                let Some(index) = markets.iter().position(|known| known.url == url) else {
+                    return Err(Refusal::NoSuchMarket {
+                        market: url.to_string(),
                     }
                     .into());
-                }
-                Err(index) => markets.insert(index, market),
-            },
-            Self::Remove(url) => {
-                let index = markets.iter().position(|known| known.url == url);
-                markets.remove(index.ok_or(Refusal::NoSuchMarket {
-                    market: url.to_string(),
-                })?);
+                };
+                markets.remove(index);
             }
         }
         Row(markets.clone()).save(tx)?;
         Ok(markets)
     }
+}
+
+/// Puts a market into a sorted list. It replaces one with the same address.
+fn add_or_replace(markets: &mut Vec<Market>, market: Market) -> Result<(), Refusal> {
+    match markets.binary_search_by(|known| known.url.cmp(&market.url)) {
+        Ok(index) => markets[index] = market,
+        Err(_) if markets.len() >= MARKETS_MAX => {
+            return Err(Refusal::TooManyMarkets {
+                most: MARKETS_MAX as u64,
+            });
+        }
+        Err(index) => markets.insert(index, market),
+    }
+    Ok(())
 }

@@ -22,10 +22,8 @@ use crate::{
 /// Refuses an account that is too long, or that `--about` would read as all customers or none.
 pub(crate) fn check_account(account: &str) -> Result<(), Refusal> {
     Refusal::check_length("account", account, SHORT_TEXT_MAX_BYTES)?;
-    if [EVERYBODY, NOBODY]
-        .iter()
-        .any(|word| account.trim().eq_ignore_ascii_case(word))
-    {
+    let label = account.trim();
+    if label.eq_ignore_ascii_case(EVERYBODY) || label.eq_ignore_ascii_case(NOBODY) {
         return Err(Refusal::BadAccount {
             account: account.to_owned(),
         });
@@ -35,17 +33,17 @@ pub(crate) fn check_account(account: &str) -> Result<(), Refusal> {
 
 /// Frees a label in a company's home by numbering the petname of a peer that only named itself so.
 /// Returns that peer.
-pub(crate) fn make_way(tx: &mut Tx<'_>, word: &str) -> StoreResult<Option<Relationship>> {
-    let word = normalised(word);
-    let Some(PeerRef(id)) = tx.get(&Key::petname(tx.petname_tag(&word)))? else {
+pub(crate) fn make_way(tx: &mut Tx<'_>, label: &str) -> StoreResult<Option<Relationship>> {
+    let label = normalised(label);
+    let Some(PeerRef(id)) = tx.get(&Key::petname(tx.petname_tag(&label)))? else {
         return Ok(None);
     };
-    if !about::is_companys(tx)? || Chosen::of(tx, id)?.words().any(|chosen| chosen == word) {
+    if !about::is_companys(tx)? || Chosen::of(tx, id)?.words().any(|chosen| chosen == label) {
         return Ok(None);
     }
 
     let mut peer = Relationship::load(tx, id)?;
-    let numbered = free_petname(tx, &word)?;
+    let numbered = free_petname(tx, &label)?;
     peer.set_petname(tx, &numbered);
     Ok(Some(peer))
 }
@@ -62,17 +60,17 @@ pub(crate) fn rename(tx: &mut Tx<'_>, old: &str, new: &str) -> StepResult<()> {
     }
 
     peer.rename(tx, new)?;
-    Ok(Chosen {
-        name: Some(new.to_owned()),
-        ..Chosen::of(tx, peer.id)?
-    }
-    .save(tx, peer.id)?)
+    let mut labels = Chosen::of(tx, peer.id)?;
+    labels.name = Some(new.to_owned());
+    Ok(labels.save(tx, peer.id)?)
 }
 
 /// Sets or removes the account of a company's customer. Its output is the relationship's id.
 #[derive(Debug)]
 pub struct SetAccount {
+    /// The customer's petname or id.
     pub peer: String,
+    /// The new account, or `None` to remove it.
     pub account: Option<String>,
 }
 
@@ -81,11 +79,9 @@ impl Task for SetAccount {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<RelationshipId> {
         let id = to_label(tx, &self.peer, self.account.as_deref())?;
-        Chosen {
-            account: self.account,
-            ..Chosen::of(tx, id)?
-        }
-        .save(tx, id)?;
+        let mut labels = Chosen::of(tx, id)?;
+        labels.account = self.account;
+        labels.save(tx, id)?;
         Ok(id)
     }
 }
@@ -94,7 +90,9 @@ impl Task for SetAccount {
 /// id.
 #[derive(Debug)]
 pub struct SetCustomer {
+    /// The customer's petname or id.
     pub peer: String,
+    /// The new number, or `None` to remove it.
     pub customer: Option<String>,
 }
 
@@ -103,11 +101,9 @@ impl Task for SetCustomer {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<RelationshipId> {
         let id = to_label(tx, &self.peer, self.customer.as_deref())?;
-        Chosen {
-            customer: self.customer,
-            ..Chosen::of(tx, id)?
-        }
-        .save(tx, id)?;
+        let mut labels = Chosen::of(tx, id)?;
+        labels.customer = self.customer;
+        labels.save(tx, id)?;
         Ok(id)
     }
 }

@@ -36,7 +36,7 @@ use std::{
     time::Duration,
 };
 
-use allod_crypto::{Aad, Domain, KeySchedule, Padding, Role, SecretKey, hmac16, open, seal};
+use allod_crypto::{Aad, Domain, KeySchedule, Padding, Role, Sas, SecretKey, hmac16, open, seal};
 
 use self::{
     counter::Counter,
@@ -88,7 +88,9 @@ pub struct Pairings {
     choices: by_offer::Choices,
     entrances: Entrances,
     outbound_ids: BTreeMap<OutboundId, InvitationId>,
+    /// Limits the first messages of links that have sent none before.
     firsts: Pace,
+    /// Limits those of all other links.
     more: Pace,
     /// Links over which a first message came.
     tried: BTreeSet<Link>,
@@ -100,9 +102,25 @@ pub struct Pairings {
     redials: Vec<Redial>,
 }
 
-/// A rate limiter: the start of the present second, and the count in it.
+/// Allows [`FIRSTS_PER_SECOND`] events in each second.
 #[derive(Default)]
-struct Pace(Duration, u32);
+struct Pace {
+    /// When the present second began, on the monotonic clock.
+    window_start: Duration,
+    count: u32,
+}
+
+impl Pace {
+    /// Counts an event, and returns whether it is within the limit.
+    fn try_acquire(&mut self, running: Duration) -> bool {
+        if running.saturating_sub(self.window_start) >= Duration::from_secs(1) {
+            self.window_start = running;
+            self.count = 0;
+        }
+        self.count = self.count.saturating_add(1);
+        self.count <= FIRSTS_PER_SECOND
+    }
+}
 
 fn profile_aad(transcript: &[u8; 32], role: Role) -> Vec<u8> {
     Aad::new(b"pairing-profile")
@@ -111,6 +129,7 @@ fn profile_aad(transcript: &[u8; 32], role: Role) -> Vec<u8> {
         .finish()
 }
 
+/// Seals the encoded profile of the side with this role, for the last messages of a pairing.
 fn seal_profile(
     key: &SecretKey,
     transcript: &[u8; 32],
@@ -129,6 +148,7 @@ fn seal_profile(
     )
 }
 
+/// Opens and decodes the profile of the side with this role.
 fn open_profile(
     key: &SecretKey,
     transcript: &[u8; 32],
@@ -141,8 +161,99 @@ fn open_profile(
     Profile::read(&plain).map_err(|_| Misbehaviour::Malformed)
 }
 
+/// The inviter's pairing as far as its stored invitation and its relationship show it.
+fn rebuild_pairing(tx: &Tx<'_>, row: &InvitationRow, peer: Option<Relationship>) -> Pairing {
+    let mut pairing = Pairing::new(Role::Inviter, tx.now.running + PENDING_LIFETIME);
+    (pairing.stage, pairing.ended) = match (row.state, &peer) {
+        (InvitationState::Open, _) if row.expires > tx.wall() => {
+            pairing.deadline = tx.now.running + row.expires.since(tx.wall());
+            (PairingStage::Open, None)
+        }
+        (InvitationState::Open, _) => (PairingStage::Ended, Some(Refusal::PairingTimedOut {})),
+        (InvitationState::Cancelled, _) => {
+            (PairingStage::Ended, Some(Refusal::PairingCancelled {}))
+        }
+        (_, Some(peer)) if peer.state != PeerState::Pending => (PairingStage::Paired, None),
+        (_, Some(peer)) if peer.confirmed_here => (PairingStage::Waiting, None),
+        (InvitationState::Used, _) => (PairingStage::Ended, Some(Refusal::InvitationUsed {})),
+    };
+
+    pairing.by_offer = row.awaited.is_some();
+    pairing.account = row.account.clone();
+    pairing.customer = row.customer.clone();
+    pairing.markets = row.markets();
+    if let Some(peer) = peer {
+        pairing.relationship = Some(peer.id);
+        pairing.peer = Some(peer.petname);
+    }
+    pairing
+}
+
+/// Stores the pending relationship of a finished handshake, with the live seed and the boxes that
+/// the pairing has prepared.
+fn create_relationship(
+    tx: &mut Tx<'_>,
+    pairing: &mut Pairing,
+    new: NewRelationship,
+    labels: Chosen,
+    extras: &Extras,
+) -> StoreResult<Relationship> {
+    let their_profile = new.their_profile.clone();
+    let mut relationship = Relationship::create(tx, new, tx.wall().after(PENDING_LIFETIME))?;
+    labels.save(tx, relationship.id)?;
+
+    if let Some(seed) = pairing.live_seed.take() {
+        relationship.live_seed = Some(seed);
+    }
+    relationship.set_boxes(tx, std::mem::take(&mut pairing.boxes));
+    relationship.is_public_only = pairing.by_offer && pairing.role == Role::Scanner;
+    relationship.describe(their_profile, extras, tx.wall());
+
+    crate::peer::domain::plan_check(tx, &relationship)?;
+    relationship.save(tx);
+    Ok(relationship)
+}
+
+/// Stores how a new relationship began: its planned ask, its code or offer, the company's counter,
+/// and its invitation.
+fn record_arrival(
+    tx: &mut Tx<'_>,
+    id: InvitationId,
+    pairing: &mut Pairing,
+    relationship: &mut Relationship,
+    sas: &Sas,
+) -> StoreResult<()> {
+    let words = || sas.words().map(str::to_owned).to_vec();
+    let arrival = Arrival {
+        ask: pairing.ask.take().map(|ask| *ask),
+        by_code: pairing.code.map(|name| ByCode {
+            name,
+            words: words(),
+            request: None,
+        }),
+        by_offer: pairing.by_offer.then(words),
+    };
+    arrival.save(tx, relationship.id);
+
+    // After a direct pairing, the boxes of a code may be those of another shard.
+    let is_company = relationship.their_profile.kind == crate::wire::body::NodeKind::Vendor;
+    if is_company
+        && !pairing.named_boxes.is_empty()
+        && pairing.link.is_some_and(|link| link.is_through_market())
+    {
+        relationship.their_counter = std::mem::take(&mut pairing.named_boxes);
+        relationship.save(tx);
+    }
+
+    if let Some(mut row) = tx.get::<InvitationRow>(&Key::invitation(id))? {
+        row.relationship = Some(relationship.id);
+        tx.put(&Key::invitation(id), &row);
+    }
+    Ok(())
+}
+
 impl Pairings {
-    /// Takes up the invitations of an earlier run.
+    /// Loads the invitations of an earlier run.
     pub(crate) fn take_up(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
         self.shelf = Shelf::load(tx)?;
         self.entrances = Entrances::take_up(tx)?;
@@ -159,26 +270,8 @@ impl Pairings {
         let row: InvitationRow = tx
             .get(&Key::invitation(id))?
             .ok_or(Refusal::NoSuchPairing {})?;
-        let mut pairing = Pairing::new(Role::Inviter, tx.now.running + PENDING_LIFETIME);
         let peer = Relationship::find_optional(tx, row.relationship)?;
-        (pairing.stage, pairing.ended) = match (row.state, &peer) {
-            (InvitationState::Open, _) if row.expires > tx.wall() => {
-                pairing.deadline = tx.now.running + row.expires.since(tx.wall());
-                (PairingStage::Open, None)
-            }
-            (InvitationState::Open, _) => (PairingStage::Ended, Some(Refusal::PairingTimedOut {})),
-            (InvitationState::Cancelled, _) => {
-                (PairingStage::Ended, Some(Refusal::PairingCancelled {}))
-            }
-            (_, Some(peer)) if peer.state != PeerState::Pending => (PairingStage::Paired, None),
-            (_, Some(peer)) if peer.confirmed_here => (PairingStage::Waiting, None),
-            (InvitationState::Used, _) => (PairingStage::Ended, Some(Refusal::InvitationUsed {})),
-        };
-        pairing.by_offer = row.awaited.is_some();
-        pairing.account = row.account.clone();
-        pairing.customer = row.customer.clone();
-        pairing.markets = row.markets();
-        (pairing.relationship, pairing.peer) = peer.map(|peer| (peer.id, peer.petname)).unzip();
+        let pairing = rebuild_pairing(tx, &row, peer);
         Ok(self.pairings.insert(id, pairing))
     }
 
@@ -198,14 +291,28 @@ impl Pairings {
         self.counter.origins.remove(&link);
     }
 
-    /// Counts a first message or a `Fetch`, and returns whether it may be looked at.
+    /// Counts a first message or a `Fetch`, and returns whether it is within the rate limit.
     fn is_in_pace(&mut self, link: Link, running: Duration) -> bool {
-        let pace = if self.tried.insert(link) {
+        let is_new_link = self.tried.insert(link);
+        let limiter = if is_new_link {
             &mut self.firsts
         } else {
             &mut self.more
         };
-        pace.allows(running)
+        limiter.try_acquire(running)
+    }
+
+    /// Renames the peers that call themselves like one of these labels, and updates their pairings.
+    fn free_labels(&mut self, tx: &mut Tx<'_>, labels: &Chosen) -> StoreResult<()> {
+        for label in labels.words() {
+            if let Some(renamed) = naming::make_way(tx, label)?
+                && let Some(id) = self.pairings.of(renamed.id)
+                && let Some(pairing) = self.pairings.get_mut(id)
+            {
+                pairing.peer = Some(renamed.petname);
+            }
+        }
+        Ok(())
     }
 
     /// Creates the pending relationship and shows the words to compare, once both sides have the
@@ -219,46 +326,37 @@ impl Pairings {
         (their_profile, extras): (Profile, Extras),
     ) -> StoreResult<()> {
         // Up to here a pairing has an account only if our own invitation named it.
-        let ours = self
+        let pairing = self
             .pairings
             .get(id)
             .expect("the caller holds this pairing");
-        let chosen = Chosen {
-            account: ours.account.clone().map(|account| account.0),
-            name: ours.wished_petname.clone(),
-            customer: ours.customer.clone(),
+        let labels = Chosen {
+            account: pairing.account.clone().map(|account| account.0),
+            name: pairing.wished_petname.clone(),
+            customer: pairing.customer.clone(),
         };
+        self.free_labels(tx, &labels)?;
 
-        for word in chosen.words() {
-            if let Some(other) = naming::make_way(tx, word)?
-                && let Some(its) = self
-                    .pairings
-                    .of(other.id)
-                    .and_then(|its| self.pairings.get_mut(its))
-            {
-                its.peer = Some(other.petname);
-            }
-        }
+        let seller_name = by_offer::petname(tx, id)?;
+        let preferred_name = labels
+            .name
+            .as_ref()
+            .or(seller_name.as_ref())
+            .unwrap_or(&their_profile.name);
+        let petname = free_petname(tx, preferred_name)?;
 
         let pairing = self
             .pairings
             .get_mut(id)
             .expect("the caller holds this pairing");
-        let wished = chosen
-            .name
-            .clone()
-            .or(by_offer::petname(tx, id)?)
-            .unwrap_or_else(|| their_profile.name.clone());
-        let petname = free_petname(tx, &wished)?;
         let decline_key = keys.profile_key.derive(b"allod/decline-key/1");
-        pairing.decline_tags = Some(
-            [paired.role, paired.role.other()].map(|by| hmac16(&decline_key, &[&[by.byte()]])),
-        );
+        let decline_tag = |role: Role| hmac16(&decline_key, &[&[role.byte()]]);
+        pairing.decline_tags = Some([decline_tag(paired.role), decline_tag(paired.role.other())]);
 
         let new = NewRelationship {
             side: Side::of(paired.role),
             petname: petname.clone(),
-            their_profile: their_profile.clone(),
+            their_profile,
             tag: paired.transcript,
             my_route: RouteId::from_bytes(paired.my_bundle.route_id),
             their_route: RouteId::from_bytes(paired.their_bundle.route_id),
@@ -270,45 +368,8 @@ impl Pairings {
             their_static: paired.their_bundle.agreement,
             keys,
         };
-        let mut relationship = Relationship::create(tx, new, tx.wall().after(PENDING_LIFETIME))?;
-        chosen.save(tx, relationship.id)?;
-        if let Some(seed) = pairing.live_seed.take() {
-            relationship.live_seed = Some(seed);
-        }
-
-        relationship.set_boxes(tx, std::mem::take(&mut pairing.boxes));
-        relationship.is_public_only = pairing.by_offer && pairing.role == Role::Scanner;
-        relationship.describe(their_profile, &extras, tx.wall());
-        crate::peer::domain::plan_check(tx, &relationship)?;
-        relationship.save(tx);
-        let words = || paired.sas.words().map(str::to_owned).to_vec();
-        let by_code = pairing.code.map(|name| ByCode {
-            name,
-            words: words(),
-            request: None,
-        });
-        let by_offer = pairing.by_offer.then(words);
-
-        Arrival {
-            ask: pairing.ask.take().map(|ask| *ask),
-            by_code,
-            by_offer,
-        }
-        .save(tx, relationship.id);
-
-        // After a direct pairing, the boxes of a code may be those of another shard.
-        let is_company = relationship.their_profile.kind == crate::wire::body::NodeKind::Vendor;
-        if is_company
-            && !pairing.named_boxes.is_empty()
-            && pairing.link.is_some_and(|link| link.is_through_market())
-        {
-            relationship.their_counter = std::mem::take(&mut pairing.named_boxes);
-            relationship.save(tx);
-        }
-        if let Some(mut row) = tx.get::<InvitationRow>(&Key::invitation(id))? {
-            row.relationship = Some(relationship.id);
-            tx.put(&Key::invitation(id), &row);
-        }
+        let mut relationship = create_relationship(tx, pairing, new, labels, &extras)?;
+        record_arrival(tx, id, pairing, &mut relationship, &paired.sas)?;
 
         // Whoever printed a counter code does not know who scans it, so an account would be a lie.
         match (pairing.role, pairing.code) {
@@ -338,25 +399,30 @@ impl Pairings {
         };
 
         pairing.stage = stage;
-        let over = matches!(pairing.stage, PairingStage::Ended | PairingStage::Paired);
-        if over && pairing.relationship.is_some() {
-            self.compared.extend(pairing.link);
+        let is_over = matches!(pairing.stage, PairingStage::Ended | PairingStage::Paired);
+        if is_over
+            && pairing.relationship.is_some()
+            && let Some(link) = pairing.link
+        {
+            self.compared.push(link);
         }
 
         let view = pairing.view(id);
-        for (ticket, _) in pairing
+        let satisfied = pairing
             .watchers
-            .extract_if(.., |(_, seen)| over || view.stage > *seen)
-        {
+            .extract_if(.., |(_, known_stage)| is_over || view.stage > *known_stage);
+        for (ticket, _) in satisfied {
             tx.reply(ticket, Ok(command::AwaitPairing::output(view.clone())));
         }
     }
 
-    fn end(&mut self, tx: &mut Tx<'_>, id: InvitationId, why: Refusal) {
+    /// Ends a pairing for this reason, unless it is over already. It stays in memory for a while,
+    /// so that the reason can be shown.
+    fn end(&mut self, tx: &mut Tx<'_>, id: InvitationId, reason: Refusal) {
         if let Some(pairing) = self.pairings.get_mut(id)
             && !matches!(pairing.stage, PairingStage::Ended | PairingStage::Paired)
         {
-            pairing.ended = Some(why);
+            pairing.ended = Some(reason);
             pairing.handshake = Handshake::Idle;
             pairing.deadline = tx.now.running + PENDING_LIFETIME;
             self.go(tx, id, PairingStage::Ended);
@@ -364,7 +430,7 @@ impl Pairings {
     }
 
     /// Ends a pairing and erases what it left.
-    fn abandon(&mut self, tx: &mut Tx<'_>, id: InvitationId, why: Refusal) -> StoreResult<()> {
+    fn abandon(&mut self, tx: &mut Tx<'_>, id: InvitationId, reason: Refusal) -> StoreResult<()> {
         let Some(pairing) = self.pairings.get(id) else {
             return Ok(());
         };
@@ -379,18 +445,16 @@ impl Pairings {
             row.erase(tx)?;
         }
 
-        self.end(tx, id, why);
+        self.end(tx, id, reason);
         Ok(())
     }
 
     /// Erases a relationship that the other person declined just as we became paired. Once the peer
     /// has acknowledged an entry, only a signed one can end it.
     fn broken_off(&self, tx: &mut Tx<'_>, id: InvitationId) -> StoreResult<()> {
-        let paired = self
-            .pairings
-            .get(id)
-            .filter(|pairing| pairing.stage == PairingStage::Paired);
-        if let Some(relationship) = paired.and_then(|pairing| pairing.relationship)
+        if let Some(pairing) = self.pairings.get(id)
+            && pairing.stage == PairingStage::Paired
+            && let Some(relationship) = pairing.relationship
             && let Some(row) = Relationship::find(tx, relationship)?
             && row.may_stand_alone(tx)?
         {
@@ -435,14 +499,14 @@ impl Pairings {
             return Ok(None);
         }
 
-        let found = pairing
+        let peer_and_link = pairing
             .relationship
             .map(|relationship| (relationship, pairing.link));
 
         // This leaves the other side time to report its own timeout.
         pairing.deadline += STEP_DEADLINE;
         self.go(tx, id, PairingStage::Waiting);
-        Ok(found)
+        Ok(peer_and_link)
     }
 
     /// Ends a pairing because our person says that the words differ. Returns the decline to send.
@@ -458,16 +522,16 @@ impl Pairings {
             return Ok(None);
         }
 
-        let tell = pairing.decline();
+        let decline = pairing.decline();
         // Before the words are shown, this cancels the invitation.
-        let why = match pairing.stage {
+        let reason = match pairing.stage {
             _ if pairing.code.is_some() => Refusal::CodeDeclined {},
             PairingStage::Open => Refusal::PairingCancelled {},
             _ => Refusal::WordsDiffer {},
         };
         self.cancel(tx, id)?;
-        self.abandon(tx, id, why)?;
-        Ok(tell)
+        self.abandon(tx, id, reason)?;
+        Ok(decline)
     }
 
     /// Cancels the pairing of a pending relationship. Returns the decline to send.
@@ -477,9 +541,9 @@ impl Pairings {
         relationship: RelationshipId,
     ) -> Option<(Link, PairRequest)> {
         let id = self.pairings.of(relationship)?;
-        let tell = self.pairings.get(id).and_then(Pairing::decline);
+        let decline = self.pairings.get(id).and_then(Pairing::decline);
         self.end(tx, id, Refusal::PairingCancelled {});
-        tell
+        decline
     }
 
     /// Ends the pairing of an erased relationship.
@@ -492,11 +556,12 @@ impl Pairings {
 
     /// Queues a decline, since the other person may have confirmed and be waiting for ours.
     fn tell_late(&mut self, id: InvitationId) {
-        let under_way = self
-            .pairings
-            .get(id)
-            .filter(|pairing| pairing.is_under_way());
-        self.late.extend(under_way.and_then(Pairing::decline));
+        if let Some(pairing) = self.pairings.get(id)
+            && pairing.is_under_way()
+            && let Some(decline) = pairing.decline()
+        {
+            self.late.push(decline);
+        }
     }
 
     /// Takes the declines to send for pairings that nobody confirmed in time.
@@ -550,72 +615,58 @@ impl Pairings {
 
     /// What people see of a pairing.
     pub fn view(&self, id: InvitationId) -> StepResult<PairingView> {
-        Ok(self
-            .pairings
-            .get(id)
-            .ok_or(Refusal::NoSuchPairing {})?
-            .view(id))
+        let pairing = self.pairings.get(id).ok_or(Refusal::NoSuchPairing {})?;
+        Ok(pairing.view(id))
     }
 
     /// How long it is until [`Self::tick`] has something to do.
     pub(crate) fn next_in(&self, now: Now) -> Option<Duration> {
-        let late = self
+        let timeout = self
             .pairings
             .next()
             .map(|(deadline, _)| deadline.saturating_sub(now.running));
-        let ends = self
-            .shelf
-            .forgets_at()
+        let invitation_cleanup = self.shelf.forgets_at().map(|at| at.since(now.wall));
+        let box_expiry = self.entrances.next_expiry().map(|at| at.since(now.wall));
+        [timeout, invitation_cleanup, box_expiry]
             .into_iter()
-            .chain(self.entrances.next_expiry());
-        late.into_iter()
-            .chain(ends.map(|at| at.since(now.wall)))
+            .flatten()
             .min()
     }
 
     /// Times out some pairings, and forgets some old pairings and invitations.
     pub fn tick(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
         for _ in 0..LATE_AT_ONCE {
-            let Some((_, id)) = self
-                .pairings
-                .next()
-                .filter(|(deadline, _)| *deadline <= tx.now.running)
-            else {
-                break;
-            };
-
-            let pairing = self.pairings.get(id).expect("it has a deadline");
-            match pairing.stage {
-                PairingStage::Ended | PairingStage::Paired => self.pairings.remove(id),
-                PairingStage::Open if pairing.role == Role::Scanner => self.unanswered(tx, id),
-                PairingStage::Open if pairing.attempt.is_none() => {
-                    self.end(tx, id, Refusal::PairingTimedOut {})
-                }
-                PairingStage::Open => self.end(tx, id, Refusal::PairingFailed {}),
-                PairingStage::Comparing => {
-                    self.tell_late(id);
-                    self.abandon(tx, id, Refusal::PairingTimedOut {})?;
-                }
-                // The other side may be paired already, so the pending relationship is kept.
-                PairingStage::Waiting => {
-                    let peer = pairing.peer.clone().unwrap_or_default();
-                    self.end(tx, id, Refusal::PairingUnheard { peer });
-                }
+            match self.pairings.next() {
+                Some((deadline, id)) if deadline <= tx.now.running => self.time_out(tx, id)?,
+                _ => break,
             }
         }
 
         self.shelf.forget_old(tx);
         Ok(())
     }
-}
 
-impl Pace {
-    fn allows(&mut self, running: Duration) -> bool {
-        if running.saturating_sub(self.0) >= Duration::from_secs(1) {
-            *self = Self(running, 0);
+    /// Ends a pairing whose deadline has passed, or forgets one that is over already.
+    fn time_out(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> StoreResult<()> {
+        let pairing = self.pairings.get(id).expect("it has a deadline");
+        match pairing.stage {
+            PairingStage::Ended | PairingStage::Paired => self.pairings.remove(id),
+            PairingStage::Open if pairing.role == Role::Scanner => self.unanswered(tx, id),
+            PairingStage::Open if pairing.attempt.is_none() => {
+                self.end(tx, id, Refusal::PairingTimedOut {})
+            }
+            PairingStage::Open => self.end(tx, id, Refusal::PairingFailed {}),
+            PairingStage::Comparing => {
+                self.tell_late(id);
+                self.abandon(tx, id, Refusal::PairingTimedOut {})?;
+            }
+            // The other side may be paired already, so the pending relationship is kept.
+            PairingStage::Waiting => {
+                let peer = pairing.peer.clone().unwrap_or_default();
+                self.end(tx, id, Refusal::PairingUnheard { peer });
+            }
         }
-        self.1 = self.1.saturating_add(1);
-        self.1 <= FIRSTS_PER_SECOND
+        Ok(())
     }
 }
 
@@ -623,14 +674,15 @@ impl Pace {
 /// it did.
 pub(crate) fn erase_unconfirmed(
     tx: &mut Tx<'_>,
-    row: &Relationship,
+    relationship: &Relationship,
     now: Now,
 ) -> StoreResult<bool> {
-    let late = row.state == PeerState::Pending && row.pending_until <= now.wall;
-    if late {
-        row.erase(tx)?;
+    let is_expired =
+        relationship.state == PeerState::Pending && relationship.pending_until <= now.wall;
+    if is_expired {
+        relationship.erase(tx)?;
     }
-    Ok(late)
+    Ok(is_expired)
 }
 
 #[cfg(test)]

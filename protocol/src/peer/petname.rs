@@ -8,9 +8,10 @@ use crate::{
     step::{store::StoreResult, table::Key, tx::Tx},
 };
 
-/// The words for all peers and for none. No peer can have these names.
+/// The word for all peers. No peer can have this name.
 pub const EVERYBODY: &str = "everybody";
 
+/// The word for no peer. No peer can have this name.
 pub const NOBODY: &str = "nobody";
 
 /// What a peer is called if its own name can't be used.
@@ -25,20 +26,18 @@ const NUMBERS_SKIPPED_MAX: u64 = 1_024;
 /// `nobody`.
 #[must_use]
 pub(crate) fn is_petname(text: &str) -> bool {
-    let like_an_id = text.len() > 2
-        && text.as_bytes()[1] == b'-'
-        && b"acgiklnoprstv".contains(&text.as_bytes()[0]);
+    let bytes = text.as_bytes();
+    let looks_like_id = bytes.len() > 2 && bytes[1] == b'-' && b"acgiklnoprstv".contains(&bytes[0]);
+    let is_reserved = text.eq_ignore_ascii_case(EVERYBODY) || text.eq_ignore_ascii_case(NOBODY);
+    let is_forbidden = |c: char| c.is_control() || c == '/' || is_unseen(c);
+
     (1..=PETNAME_MAX_BYTES).contains(&text.len())
         && text.trim() == text
-        && !like_an_id
-        && ![EVERYBODY, NOBODY]
-            .iter()
-            .any(|word| text.eq_ignore_ascii_case(word))
+        && !looks_like_id
+        && !is_reserved
         && !text.starts_with('-')
         && is_nfc(text)
-        && !text
-            .chars()
-            .any(|c| c.is_control() || c == '/' || is_unseen(c))
+        && !text.contains(is_forbidden)
 }
 
 /// Whether a node may use this name: it must be a valid petname, also with a number appended.
@@ -61,15 +60,39 @@ fn numbered(base: &str, number: u64) -> String {
 /// look alike.
 #[must_use]
 pub fn is_unseen(character: char) -> bool {
-    matches!(character, '\u{ad}' | '\u{34f}' | '\u{61c}' | '\u{115f}' | '\u{1160}' | '\u{17b4}' | '\u{17b5}'
-        | '\u{180b}'..='\u{180f}' | '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2060}'..='\u{206f}'
-        | '\u{3164}' | '\u{feff}' | '\u{ffa0}' | '\u{fff0}'..='\u{fffb}' | '\u{e0000}'..='\u{e0fff}')
+    matches!(character,
+        '\u{ad}' | '\u{34f}' | '\u{61c}' | '\u{115f}' | '\u{1160}' | '\u{17b4}' | '\u{17b5}'
+        | '\u{180b}'..='\u{180f}' | '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}'
+        | '\u{2060}'..='\u{206f}' | '\u{3164}' | '\u{feff}' | '\u{ffa0}'
+        | '\u{fff0}'..='\u{fffb}' | '\u{e0000}'..='\u{e0fff}')
 }
 
 /// A self-chosen name without ticks, badges or words such as "verified", which could pass for our
 /// own judgement.
 #[must_use]
 pub fn unadorned(name: &str) -> String {
+    let without_symbols = name.replace(is_symbol, " ");
+    let words: Vec<&str> = without_symbols
+        .split_whitespace()
+        .filter(|word| !claims_verification(word))
+        .collect();
+
+    // Removing a word such as "(verified" can leave a bracket without its partner.
+    let mut stripped = words.join(" ");
+    if stripped.matches('(').count() != stripped.matches(')').count() {
+        stripped.retain(|c| c != '(' && c != ')');
+    }
+    stripped
+}
+
+/// Whether a character is a trademark sign, an arrow, a tick, an emoji or the like.
+fn is_symbol(character: char) -> bool {
+    matches!(character, '\u{a9}' | '\u{ae}' | '\u{2122}' | '\u{2190}'..='\u{2bff}'
+        | '\u{fe00}'..='\u{fe0f}' | '\u{1f000}'..='\u{1faff}')
+}
+
+/// Whether a word says something like "verified", in English or French.
+fn claims_verification(word: &str) -> bool {
     /// In lower case, without accents or French endings.
     const CLAIMS: [&str; 12] = [
         "proven",
@@ -86,40 +109,19 @@ pub fn unadorned(name: &str) -> String {
         "authentifi",
     ];
 
-    let is_sign = |c: char| {
-        matches!(c, '\u{a9}' | '\u{ae}' | '\u{2122}' | '\u{2190}'..='\u{2bff}'
-        | '\u{fe00}'..='\u{fe0f}' | '\u{1f000}'..='\u{1faff}')
-    };
-    let is_claim = |word: &str| {
-        let plain = word
-            .nfkd()
-            .filter(|c| c.is_alphanumeric())
-            .collect::<String>()
-            .to_lowercase();
-        CLAIMS.contains(&plain.trim_end_matches('s').trim_end_matches('e'))
-    };
-
-    let seen: String = name
-        .chars()
-        .map(|c| if is_sign(c) { ' ' } else { c })
-        .collect();
-    let words: Vec<&str> = seen
-        .split_whitespace()
-        .filter(|word| !is_claim(word))
-        .collect();
-    let mut rest = words.join(" ");
-    if rest.matches('(').count() != rest.matches(')').count() {
-        rest.retain(|c| c != '(' && c != ')');
-    }
-    rest
+    let letters: String = word.nfkd().filter(|c| c.is_alphanumeric()).collect();
+    let letters = letters.to_lowercase();
+    CLAIMS.contains(&letters.trim_end_matches('s').trim_end_matches('e'))
 }
 
 /// Whether a name has the form of a customer number, such as `10043`, `K-42`, `DUPONT01` or
 /// `k10043`.
 pub(crate) fn looks_like_number(name: &str) -> bool {
     let digits = name.chars().filter(|c| c.is_numeric()).count();
-    let mut letters = name.chars().filter(|c| c.is_alphabetic());
-    digits >= 3 && letters.clone().count() <= 2 || digits >= 1 && letters.all(char::is_uppercase)
+    let letters = || name.chars().filter(|c| c.is_alphabetic());
+    let is_mostly_digits = digits >= 3 && letters().count() <= 2;
+    let is_upper_case_code = digits >= 1 && letters().all(char::is_uppercase);
+    is_mostly_digits || is_upper_case_code
 }
 
 /// The petname that a company gives to a peer who calls itself like a customer number.
@@ -130,55 +132,68 @@ pub(crate) fn set_apart(name: &str) -> String {
 /// A petname from what a peer calls itself: cleaned, and numbered if it is taken or was chosen for
 /// another. In a company's home it never looks like a customer number, since the customer who has
 /// that number may not have connected.
-pub(crate) fn free_petname(tx: &Tx<'_>, wished: &str) -> StoreResult<String> {
-    let is_seen = |c: &char| !c.is_control() && !is_unseen(*c);
-    let clean: String = unadorned(wished).chars().filter(is_seen).nfc().collect();
-    let clean = clean.replace('/', "-");
-    let mut base = clean
-        .trim_start_matches(|c: char| c == '-' || c.is_whitespace())
-        .trim_end()
-        .to_owned();
+pub(crate) fn free_petname(tx: &Tx<'_>, requested: &str) -> StoreResult<String> {
     let is_company = home_rule::is_companys(tx)?;
-    let prefix_bytes = |base: &str| {
-        let may_be_set_apart = is_company && looks_like_number(&numbered(base, 100));
-        if may_be_set_apart {
-            set_apart("").len()
-        } else {
-            0
-        }
-    };
+    let needs_prefix = |name: &str| is_company && looks_like_number(name);
+    let base = base_name(requested, needs_prefix);
 
-    while base.len() + prefix_bytes(&base) > PETNAME_MAX_BYTES - 8 {
-        base.pop();
-    }
-
-    // A name must also stay valid when a number is appended.
-    if !is_own_name(&base) {
-        base = NAMELESS.to_owned();
-    }
-
-    let name = |number| {
+    let candidate = |number| {
         let name = if number == 1 {
             base.clone()
         } else {
             numbered(&base, number)
         };
-        if is_company && looks_like_number(&name) {
+        if needs_prefix(&name) {
             set_apart(&name)
         } else {
             name
         }
     };
+    let number = find_free_number(|number| is_taken(tx, &candidate(number)))?;
+    Ok(candidate(number))
+}
 
-    let is_taken =
-        |number| -> StoreResult<bool> {
-            let name = name(number);
-            Ok(tx.has(&Key::petname(tx.petname_tag(&name)))?
-                || !Chosen::holders(tx, &name)?.is_empty())
-        };
+/// Cleans a peer's own name, and shortens it so that a number and a prefix still fit.
+fn base_name(requested: &str, needs_prefix: impl Fn(&str) -> bool) -> String {
+    let is_visible = |c: &char| !c.is_control() && !is_unseen(*c);
+    let clean: String = unadorned(requested)
+        .chars()
+        .filter(is_visible)
+        .nfc()
+        .collect();
+    let mut base = clean
+        .replace('/', "-")
+        .trim_start_matches(|c: char| c == '-' || c.is_whitespace())
+        .trim_end()
+        .to_owned();
 
-    // Thousands may call themselves the same, so a free number after a taken one is found by
-    // doubling and halving.
+    let prefix_bytes = |base: &str| {
+        if needs_prefix(&numbered(base, 100)) {
+            set_apart("").len()
+        } else {
+            0
+        }
+    };
+    while base.len() + prefix_bytes(&base) > PETNAME_MAX_BYTES - 8 {
+        base.pop();
+    }
+
+    // A name must also stay valid when a number is appended.
+    if is_own_name(&base) {
+        base
+    } else {
+        NAMELESS.to_owned()
+    }
+}
+
+/// Whether a peer has this name as its petname or as a label.
+fn is_taken(tx: &Tx<'_>, name: &str) -> StoreResult<bool> {
+    Ok(tx.has(&Key::petname(tx.petname_tag(name)))? || !Chosen::holders(tx, name)?.is_empty())
+}
+
+/// Finds 1 if that is free, or else a free number that follows a taken one. Thousands may call
+/// themselves the same, so it searches by doubling and halving.
+fn find_free_number(is_taken: impl Fn(u64) -> StoreResult<bool>) -> StoreResult<u64> {
     let mut taken = 0;
     let mut free = 1;
     while is_taken(free)? {
@@ -194,5 +209,5 @@ pub(crate) fn free_petname(tx: &Tx<'_>, wished: &str) -> StoreResult<String> {
             free = middle;
         }
     }
-    Ok(name(free))
+    Ok(free)
 }

@@ -1,7 +1,7 @@
 //! Whether this node runs on a computer or on a phone (`docs/PROTOCOL.md` §29.1).
 //!
 //! A phone runs only while its app is open, and dials no address. So it lends under the longest
-//! lease, answers no live reads, and reaches everybody through markets. Peers are not told.
+//! lease, answers no live reads, and reaches everybody through markets. Peers do not learn of it.
 
 use std::time::Duration;
 
@@ -18,8 +18,10 @@ use crate::{
 /// What a node runs on.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Platform {
+    /// A daemon on a computer or a server.
     #[default]
     Computer,
+    /// The app in a phone's browser.
     Phone,
 }
 

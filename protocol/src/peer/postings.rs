@@ -22,7 +22,7 @@ const RENEWED_AFTER: Duration = Duration::from_secs(60);
 /// each other fall nearly silent.
 const REMINDED_AFTER: Duration = Duration::from_secs(3_600);
 
-/// One relationship's row.
+/// The state of the kept messages of one relationship, in both directions.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Postings {
     /// The digest of the last post that a market stored.
@@ -78,7 +78,8 @@ impl Postings {
 
     /// Records that a market stored the post that was written at this time.
     pub(crate) fn stored(&mut self, digest: Hash, at: Timestamp, through: u64) {
-        if std::mem::replace(&mut self.digest, digest) != digest {
+        if self.digest != digest {
+            self.digest = digest;
             self.changed_at = at;
         }
         self.stored_at = at;
@@ -91,22 +92,22 @@ impl Postings {
         self.stored_through = 0;
     }
 
-    /// The time until a post is due; none if there is nothing to say. `digest` is that of the post
-    /// if it would carry entries, and `lease` the shortest that it would renew.
+    /// The time until a post is due, or `None` if there is nothing to send. `digest` is that of the
+    /// post if it would carry entries, and `lease` the shortest that it would renew.
     pub(crate) fn due_in(
         &self,
         now: Timestamp,
         digest: Option<Hash>,
         lease: Option<Duration>,
     ) -> Option<Duration> {
-        let repetition = repetition(self.stored_at.since(self.changed_at));
-        let entries = digest.map(|digest| {
-            if digest == self.digest {
-                repetition
-            } else {
-                Duration::ZERO
+        // New entries go out at once, and those that a market has are repeated after a while.
+        let entries = match digest {
+            Some(digest) if digest == self.digest => {
+                Some(repetition(self.stored_at.since(self.changed_at)))
             }
-        });
+            Some(_) => Some(Duration::ZERO),
+            None => None,
+        };
         let renewal = lease.map(|lease| (lease / 2).clamp(RENEWED_AFTER, RENEWED_WITHIN));
         let answer = match self.owes {
             Owed::Nothing => None,
@@ -120,11 +121,8 @@ impl Postings {
         } else {
             now.since(self.stored_at)
         };
-        [entries, renewal, answer]
-            .into_iter()
-            .flatten()
-            .min()
-            .map(|wait| wait.saturating_sub(age))
+        let shortest_wait = [entries, renewal, answer].into_iter().flatten().min()?;
+        Some(shortest_wait.saturating_sub(age))
     }
 }
 

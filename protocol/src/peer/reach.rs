@@ -34,14 +34,14 @@ impl Coded for PairedCounter {}
 impl Relationship {
     /// Replaces the peer's boxes, and remembers those that we used.
     pub(crate) fn replace_their_boxes(&mut self, boxes: Vec<BoxAddress>, now: Timestamp) {
-        let before = std::mem::replace(&mut self.boxes.theirs, boxes);
-        let present = &self.boxes.theirs;
+        let old = std::mem::replace(&mut self.boxes.theirs, boxes);
+        let current = &self.boxes.theirs;
         self.their_former_boxes.retain(|former| {
-            now.since(former.replaced_at) < FORMER_BOXES_KEPT && !present.contains(&former.address)
+            now.since(former.replaced_at) < FORMER_BOXES_KEPT && !current.contains(&former.address)
         });
 
-        for address in before {
-            if !present.contains(&address) && self.boxes.access_to(&address.market).is_some() {
+        for address in old {
+            if !current.contains(&address) && self.boxes.access_to(&address.market).is_some() {
                 self.their_former_boxes.push(FormerBox {
                     address,
                     replaced_at: now,
@@ -52,24 +52,26 @@ impl Relationship {
         self.their_former_boxes.truncate(FORMER_BOXES_MAX);
     }
 
-    /// Adds what says where and who this home is: its boxes, its counter's boxes and its live key.
+    /// Adds the extras that locate and identify this home: its boxes, its counter's boxes and its
+    /// live key.
     pub(crate) fn add_home(&self, tx: &Tx<'_>, extras: Extras) -> StoreResult<Extras> {
         let live = self
             .live_signing()
             .map(|live| LiveKey(live.public().to_bytes()));
-        let counter =
-            Some(CounterList(self.own_counter(tx)?)).filter(|counter| !counter.0.is_empty());
+        let counter_boxes = self.own_counter(tx)?;
+        let counter = (!counter_boxes.is_empty()).then_some(CounterList(counter_boxes));
         Ok(extras
             .with_some(self.box_list())
             .with_some(counter)
             .with_some(live))
     }
 
-    /// The first box of the counter that we would tell this peer.
+    /// The first box of the counter that we would announce to this peer.
     pub(crate) fn counter_to_tell(&self, tx: &Tx<'_>) -> StoreResult<Option<BoxName>> {
         Ok(self.own_counter(tx)?.first().map(|address| address.name))
     }
 
+    /// The boxes of our counter, if this relationship uses boxes at all.
     fn own_counter(&self, tx: &Tx<'_>) -> StoreResult<Vec<BoxAddress>> {
         if self.boxes.own.is_empty() {
             Ok(Vec::new())
@@ -78,7 +80,7 @@ impl Relationship {
         }
     }
 
-    /// The ways to the peer's own boxes.
+    /// The routes to the peer's own boxes.
     pub(crate) fn routes(&self) -> Vec<Route> {
         self.boxes
             .shared()
@@ -86,7 +88,7 @@ impl Relationship {
             .collect()
     }
 
-    /// A way to a box. The answers come to our box at the same market.
+    /// A route to a box. The answers come to our box at the same market.
     pub(crate) fn route(&self, market: MarketAccess, to: BoxName) -> Route {
         Route {
             reply: BoxSecret::at(&self.box_seed(), &market.url),
@@ -95,7 +97,7 @@ impl Relationship {
         }
     }
 
-    /// The ways to the peer's counter, at most one for each of the markets where we have a box.
+    /// The routes to the peer's counter, at most one for each of the markets where we have a box.
     pub(crate) fn counter_routes(&self, tx: &Tx<'_>) -> StoreResult<Vec<Route>> {
         if self.boxes.own.is_empty() {
             return Ok(Vec::new());
@@ -104,12 +106,12 @@ impl Relationship {
         let PairedCounter(paired) = tx.get(&Key::counter_boxes(self.id))?.unwrap_or_default();
         let mut routes = Vec::new();
         for market in &self.boxes.own {
-            let mut known = self
+            let mut candidates = self
                 .listed_counter
                 .iter()
                 .chain(&self.their_counter)
                 .chain(&paired);
-            if let Some(counter) = known.find(|counter| counter.market == market.url) {
+            if let Some(counter) = candidates.find(|counter| counter.market == market.url) {
                 routes.push(self.route(market.clone(), counter.name));
             }
         }
@@ -123,7 +125,7 @@ impl Relationship {
             self.boxes
                 .theirs
                 .iter()
-                .all(|its| its.market != route.market.url)
+                .all(|address| address.market != route.market.url)
         });
         Ok(routes)
     }
@@ -160,7 +162,7 @@ impl Relationship {
             .theirs
             .iter()
             .chain(listed)
-            .map(|its| its.market.clone())
+            .map(|address| address.market.clone())
             .collect();
         markets.retain(|url| self.boxes.access_to(url).is_none());
         markets.sort();
@@ -176,6 +178,7 @@ impl Relationship {
 /// [`Refusal::NoSuchMarket`] for a market that is not among the peer's `other_markets`.
 #[derive(Debug)]
 pub struct FollowMarkets {
+    /// The peer's petname.
     pub peer: String,
     /// Only the first [`MARKETS_MAX`] count.
     pub markets: Vec<MarketUrl>,

@@ -68,7 +68,9 @@ pub enum Freeze {
 /// Our role in the pairing, in a form that can be stored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Side {
+    /// We showed the invitation.
     Inviter,
+    /// We scanned it.
     Scanner,
 }
 
@@ -95,11 +97,17 @@ impl Side {
 /// One relationship's row. What changes with every entry is in the rows of its two logs.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct Relationship {
+    /// Our own id for it, which is never sent.
     pub id: RelationshipId,
+    /// Our role in the pairing.
     pub side: Side,
+    /// Its state.
     pub state: PeerState,
+    /// Why it is frozen, if it is.
     pub frozen: Option<Freeze>,
+    /// The unique name by which our side calls the peer.
     pub petname: String,
+    /// When the pairing's handshake finished.
     pub since: Timestamp,
     /// While pending: when it is erased.
     pub pending_until: Timestamp,
@@ -107,6 +115,7 @@ pub struct Relationship {
     pub confirmed_here: bool,
     /// Their `Paired` entry was verified.
     pub confirmed_there: bool,
+    /// The peer's newest profile.
     pub their_profile: Profile,
     /// The profile that we last sent.
     pub told_profile: Option<Profile>,
@@ -124,14 +133,16 @@ pub struct Relationship {
     pub rekey: Option<Rekey>,
     /// When the current keys were set.
     pub rekeyed_at: Timestamp,
-    /// The logs that the pairing named, to which every cell is bound. The current logs are in their
-    /// own rows.
+    /// Our log that the pairing named, to which every cell that we lend is bound. The current log
+    /// is in its own row.
     pub my_log: LogId,
+    /// The peer's log that the pairing named, likewise.
     pub their_log: LogId,
     signing_seed: StoredKey,
     static_seed: StoredKey,
     #[serde(deserialize_with = "crate::model::codec::array")]
     their_verify: [u8; 32],
+    /// The peer's X25519 public key, which is its static key in session handshakes.
     #[serde(deserialize_with = "crate::model::codec::array")]
     pub their_static: [u8; 32],
     pub(crate) rekey_key: StoredKey,
@@ -146,11 +157,14 @@ pub struct Relationship {
     pub their_domain: Option<DomainProof>,
     /// The standard sets of terms that their newest profile accepts.
     pub their_terms: AcceptedTerms,
+    /// The doubts of both sides after a restore.
     pub doubts: Doubts,
+    /// The peer's addresses beside those in its profile.
     pub whereabouts: Whereabouts,
     /// Whether a node with the peer's keys lacked entries that the peer had signed. If a node that
     /// has those entries connects next, two nodes exist.
     pub(crate) met_older_copy: bool,
+    /// The boxes of both sides.
     pub boxes: Boxes,
     /// A stranger who chose an offer of ours is dialled only at public IP addresses, whatever their
     /// profile names.
@@ -158,16 +172,17 @@ pub struct Relationship {
     /// The forward key of the older of two generations. It goes together with that generation's
     /// psk.
     pub(crate) former_forward: Option<StoredKey>,
-    /// No backup holds it. A row of an earlier release has none until its peer is next heard.
+    /// The seed of our live key and our boxes. No backup holds it. A row of an earlier release has
+    /// none until the next contact with its peer.
     pub(crate) live_seed: Option<StoredKey>,
-    /// It stays that of the peer's former home while we doubt the present one.
+    /// The peer's live key. It stays that of the peer's former home while we doubt the present one.
     pub(crate) their_live: Option<LiveKey>,
     /// The boxes of the peer's counter that it has signed, or through which we paired.
     pub(crate) their_counter: Vec<BoxAddress>,
     /// Those that its proven domain lists.
     pub(crate) listed_counter: Vec<BoxAddress>,
     pub(crate) their_former_boxes: Vec<FormerBox>,
-    /// The first box of our own counter, as we last told it.
+    /// The first box of our own counter, as we last announced it.
     pub(crate) told_counter: Option<BoxName>,
     /// The markets that have opened our box, so that its loss is noticed.
     pub(crate) opened_at: Vec<MarketUrl>,
@@ -179,18 +194,31 @@ impl Coded for Relationship {}
 
 /// The result of a pairing, before it is stored.
 pub struct NewRelationship {
+    /// Our role in the pairing.
     pub side: Side,
+    /// The peer's petname, which must be free.
     pub petname: String,
+    /// The profile that the peer sent in the handshake.
     pub their_profile: Profile,
+    /// The hash of the handshake.
     pub tag: Hash,
+    /// The id by which the peer calls us.
     pub my_route: RouteId,
+    /// The id by which we call the peer.
     pub their_route: RouteId,
+    /// The id of our log.
     pub my_log: LogId,
+    /// The id of the peer's log.
     pub their_log: LogId,
+    /// Our signing key.
     pub signing: SigningIdentity,
+    /// Our static key for sessions.
     pub agreement: AgreementIdentity,
+    /// The peer's Ed25519 public key.
     pub their_verify: [u8; 32],
+    /// The peer's X25519 public key.
     pub their_static: [u8; 32],
+    /// The keys of generation 0.
     pub keys: allod_crypto::KeySchedule,
 }
 
@@ -272,13 +300,12 @@ impl Relationship {
 
     /// Replaces the peer's profile and its extras.
     pub(crate) fn describe(&mut self, mut profile: Profile, extras: &Extras, now: Timestamp) {
-        // A name could lead anywhere.
-        let is_public = |address: &String| {
-            address.starts_with("/ip") && any_is_public(std::slice::from_ref(address))
-        };
-        profile
-            .addresses
-            .retain(|address| !self.is_public_only || is_public(address));
+        if self.is_public_only {
+            // A host name could lead anywhere.
+            profile.addresses.retain(|address| {
+                address.starts_with("/ip") && any_is_public(std::slice::from_ref(address))
+            });
+        }
         if profile.addresses != self.their_profile.addresses {
             self.whereabouts = Whereabouts::default();
         }
@@ -288,7 +315,8 @@ impl Relationship {
             .get::<DomainProof>()
             .filter(|proof| proof.is_for(&self.tag, self.side.role().other()));
         self.their_terms = extras.get().unwrap_or_default();
-        self.replace_their_boxes(extras.get::<BoxList>().unwrap_or_default().0, now);
+        let BoxList(boxes) = extras.get().unwrap_or_default();
+        self.replace_their_boxes(boxes, now);
         if let Some(CounterList(counter)) = extras.get() {
             self.their_counter = counter;
         }
@@ -339,6 +367,7 @@ impl Relationship {
         }
     }
 
+    /// Deletes both hint keys from the table that is read at each start.
     pub(crate) fn forget_hint_keys(&self, tx: &mut Tx<'_>) {
         tx.delete(&Key::hint_key(self.id));
         self.forget_former_hint_key(tx);
@@ -373,16 +402,16 @@ impl Relationship {
 
     /// The key for the hints that we send. The other side may not have the newest yet.
     pub(crate) fn key_to_hint(&self, tx: &Tx<'_>) -> StoreResult<allod_crypto::SecretKey> {
-        let speaks_newest = self
+        let uses_newest = self
             .key_sets
             .iter()
             .all(|set| set.generation <= self.speaks);
-        let former = if speaks_newest {
-            None
-        } else {
-            tx.get::<HintKeyRow>(&Key::former_hint_key(self.id))?
-        };
-        Ok(former.map_or_else(|| self.hint_key(), |former| former.key.key()))
+        if !uses_newest
+            && let Some(former) = tx.get::<HintKeyRow>(&Key::former_hint_key(self.id))?
+        {
+            return Ok(former.key.key());
+        }
+        Ok(self.hint_key())
     }
 
     /// A page of the hint keys of all relationships that are not closed: one each, and two while
@@ -396,7 +425,7 @@ impl Relationship {
         let rows = tx.scan(&Key::table(Table::HintKeys), after.as_ref(), limit)?;
         Ok(rows
             .into_iter()
-            .map(|(key, row)| (RelationshipId::from_bytes(key.sixteen(0)), row))
+            .map(|(key, row)| (key.relationship_id(), row))
             .collect())
     }
 
@@ -418,7 +447,10 @@ impl Relationship {
         tx: &Tx<'_>,
         id: Option<RelationshipId>,
     ) -> StoreResult<Option<Self>> {
-        id.map_or(Ok(None), |id| Self::find(tx, id))
+        match id {
+            Some(id) => Self::find(tx, id),
+            None => Ok(None),
+        }
     }
 
     /// The relationship of a petname, of an account, or of an id or its beginning, in any state.
@@ -432,9 +464,9 @@ impl Relationship {
         };
 
         if super::petname::looks_like_number(petname) && super::home_rule::is_companys(tx)? {
-            let chosen = Chosen::of(tx, id)?;
-            if chosen.words().all(|word| word != petname) {
-                let account = chosen.account.unwrap_or_default();
+            let labels = Chosen::of(tx, id)?;
+            if labels.words().all(|label| label != petname) {
+                let account = labels.account.unwrap_or_default();
                 return Err(Refusal::AboutNotChosen {
                     name: petname.to_owned(),
                     id: id.long(),
@@ -458,9 +490,9 @@ impl Relationship {
             .collect())
     }
 
-    /// The relationships for which our side chose this word.
-    pub(crate) fn chosen_as(tx: &Tx<'_>, word: &str) -> StoreResult<Vec<Self>> {
-        Chosen::holders(tx, word)?
+    /// The relationships for which our side chose this label.
+    pub(crate) fn chosen_as(tx: &Tx<'_>, label: &str) -> StoreResult<Vec<Self>> {
+        Chosen::holders(tx, label)?
             .into_iter()
             .map(|id| Self::load(tx, id))
             .collect()
@@ -469,39 +501,35 @@ impl Relationship {
     /// Finds a relationship by a label that we chose, or else by the beginning of its id. A label
     /// wins even if it looks like such a beginning. A whole id is never read as a label, since a
     /// customer may have chosen their account.
-    fn identified(tx: &Tx<'_>, beginning: &str) -> StepResult<Self> {
-        let is_whole = RelationshipId::whole(beginning).is_some();
-        let mut fitting = if is_whole {
+    fn identified(tx: &Tx<'_>, name: &str) -> StepResult<Self> {
+        let is_whole_id = RelationshipId::whole(name).is_some();
+        let mut candidates = if is_whole_id {
             Vec::new()
         } else {
-            Self::chosen_as(tx, beginning)?
+            Self::chosen_as(tx, name)?
         };
-        if fitting.is_empty() {
-            fitting = Self::beginning_with(tx, beginning)?;
+        if candidates.is_empty() {
+            candidates = Self::beginning_with(tx, name)?;
         }
 
-        match fitting.len() {
-            0 => {
-                let known = Self::page(tx, None, LOOKED_THROUGH_MAX)?;
-                let nearest = suggest::nearest(
-                    beginning,
-                    known
-                        .iter()
-                        .map(|relationship| relationship.petname.as_str()),
-                );
-                Err(Refusal::NoPeer {
-                    name: beginning.to_owned(),
-                    nearest: nearest.unwrap_or_default(),
-                }
-                .into())
-            }
-            1 => Ok(fitting.remove(0)),
-            _ => Err(Refusal::ambiguous(
-                beginning,
-                fitting.iter().map(|relationship| relationship.id.long()),
-            )
-            .into()),
+        if candidates.len() > 1 {
+            let ids = candidates.iter().map(|candidate| candidate.id.long());
+            return Err(Refusal::ambiguous(name, ids).into());
         }
+        match candidates.pop() {
+            Some(relationship) => Ok(relationship),
+            None => Err(Self::no_peer_refusal(tx, name)?.into()),
+        }
+    }
+
+    /// The refusal for an unknown name, with a similar petname as a suggestion.
+    fn no_peer_refusal(tx: &Tx<'_>, name: &str) -> StoreResult<Refusal> {
+        let peers = Self::page(tx, None, LOOKED_THROUGH_MAX)?;
+        let petnames = peers.iter().map(|peer| peer.petname.as_str());
+        Ok(Refusal::NoPeer {
+            name: name.to_owned(),
+            nearest: suggest::nearest(name, petnames).unwrap_or_default(),
+        })
     }
 
     /// Like [`Self::named`], but refuses unless the relationship allows lending and asking.
@@ -554,7 +582,10 @@ impl Relationship {
         })
     }
 
-    /// Gives it another name.
+    /// Gives it another petname.
+    ///
+    /// # Errors
+    /// [`Refusal::BadPetname`] or [`Refusal::PetnameTaken`].
     pub fn rename(&mut self, tx: &mut Tx<'_>, petname: &str) -> StepResult<()> {
         if !is_petname(petname) {
             return Err(Refusal::BadPetname {
@@ -584,14 +615,14 @@ impl Relationship {
     }
 
     /// Freezes it: nothing more is lent, asked or read, and revoking still works.
-    pub fn freeze(&mut self, tx: &mut Tx<'_>, why: Freeze) {
+    pub fn freeze(&mut self, tx: &mut Tx<'_>, reason: Freeze) {
         if matches!(
             self.state,
             PeerState::Paired | PeerState::Pending | PeerState::Restored
         ) {
             self.state = PeerState::Frozen;
         }
-        self.frozen = Some(why);
+        self.frozen = Some(reason);
         self.save(tx);
     }
 
@@ -616,8 +647,8 @@ impl Relationship {
         )
     }
 
-    /// Whether the peer may be a thief with a backup. Its entries then wait, and its word confirms
-    /// nothing.
+    /// Whether the peer may be a thief with a backup. Its entries then wait, and nothing that it
+    /// says counts as a confirmation.
     #[must_use]
     pub fn is_doubted(&self) -> bool {
         self.doubts.paused_until.is_some() || self.is_contested()
@@ -652,11 +683,8 @@ impl Relationship {
 
     /// The forward keys with their generations, newest first.
     pub(crate) fn forward_keys(&self) -> impl Iterator<Item = (u32, allod_crypto::SecretKey)> {
-        let keys = self
-            .reserved_keys
-            .iter()
-            .map(|keys| &keys.forward)
-            .chain(&self.former_forward);
+        let newest = self.reserved_keys.as_ref().map(|keys| &keys.forward);
+        let keys = newest.into_iter().chain(&self.former_forward);
         self.key_sets
             .iter()
             .rev()

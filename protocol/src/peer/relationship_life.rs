@@ -32,25 +32,22 @@ impl Relationship {
         relationship.id = shared::of_this_shard(tx, relationship.id)?;
         relationship.save(tx);
         Deadline::new(relationship.id, PAIRING).set(tx, pending_until, relationship.id);
+
         relationship.save_hint_key(tx);
         tx.put(
             &Key::petname(tx.petname_tag(&relationship.petname)),
             &PeerRef(relationship.id),
         );
         tx.put(&Key::route(new.my_route), &PeerRef(relationship.id));
-        let mine = new.keys.chain_of(new.side.role()).to_bytes();
-        let theirs = new.keys.chain_of(new.side.role().other()).to_bytes();
 
-        crate::peer::log::create(
-            tx,
-            &relationship,
-            StoredKey::from_bytes(&mine),
-            StoredKey::from_bytes(&theirs),
-        );
+        let role = new.side.role();
+        let own_chain = StoredKey::from_bytes(&new.keys.chain_of(role).to_bytes());
+        let peer_chain = StoredKey::from_bytes(&new.keys.chain_of(role.other()).to_bytes());
+        crate::peer::log::create(tx, &relationship, own_chain, peer_chain);
         Ok(relationship)
     }
 
-    /// Replaces what it has of boxes, and opens or closes ours accordingly.
+    /// Replaces its boxes, and opens or closes ours accordingly.
     pub(crate) fn set_boxes(&mut self, tx: &mut Tx<'_>, boxes: Boxes) {
         if boxes == self.boxes {
             return;
@@ -90,13 +87,14 @@ impl Relationship {
     /// anything else. The other person may have cancelled just as ours confirmed.
     pub(crate) fn may_stand_alone(&self, tx: &Tx<'_>) -> StoreResult<bool> {
         let own = crate::peer::log::own(tx, self)?;
-        let their = crate::peer::log::theirs(tx, self)?;
+        let peer_log = crate::peer::log::theirs(tx, self)?;
         // Logs that began after a restore have others before them.
-        let is_first = own.log == self.my_log && their.log == self.their_log;
+        let are_first_logs = own.log == self.my_log && peer_log.log == self.their_log;
+        let have_one_entry_each = own.next == 2 && peer_log.next == 2;
         Ok(self.state == PeerState::Paired
-            && is_first
+            && are_first_logs
             && own.acknowledged == 0
-            && (own.next, their.next) == (2, 2))
+            && have_one_entry_each)
     }
 
     /// Erases a relationship that at most one side confirmed.

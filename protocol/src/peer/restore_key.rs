@@ -3,11 +3,11 @@
 //!
 //! A restore draws a key, signs each new log with it, and drops its secret half unstored. So no
 //! backup holds it, and a key that stays published vouches for no later log. Once a domain has
-//! confirmed one restore or replaced its key, a restore is not even taken without the domain or our
+//! confirmed one restore or replaced its key, a restore is not even accepted without the domain or our
 //! person, so that an old backup can't displace the company.
 //!
-//! The customer's engine keeps the domain that she had proven before. The daemon asks [`Due`] when
-//! to read its file, and reports with [`Looked`].
+//! The customer's engine stores the domain that the company had proven before. The daemon asks
+//! [`Due`] when to fetch its file, and reports with [`Looked`].
 
 use std::{cmp::Reverse, time::Duration};
 
@@ -33,15 +33,17 @@ use crate::{
     },
 };
 
-/// The wait after the first look. It doubles up to [`RESTORE_LOOK_EVERY`].
+/// The wait after the first check. It doubles up to [`RESTORE_LOOK_EVERY`].
 const FIRST_WAIT: Duration = Duration::from_secs(10);
 
 /// The public key of one restore of this company.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RestoreKey {
+    /// The Ed25519 public key.
     pub key: [u8; 32],
+    /// When the restore took place.
     pub at: Timestamp,
-    /// Whether our domain named it when this node last looked.
+    /// Whether our domain named it when this node last checked.
     pub is_published: bool,
 }
 
@@ -49,13 +51,10 @@ impl Coded for RestoreKey {}
 
 impl RestoreKey {
     fn all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
-        Ok(tx
-            .scan_all(&Key::bucket_prefix(Table::Domains, 2))?
-            .into_iter()
-            .map(|(_, row)| row)
-            .collect())
+        tx.rows(&Key::bucket_prefix(Table::Domains, 2))
     }
 
+    /// Its id as a shared item: the key in hexadecimal.
     fn id(&self) -> String {
         self.key.map(|byte| format!("{byte:02x}")).concat()
     }
@@ -71,14 +70,12 @@ pub(crate) const SHARED: Sort = Sort {
     rank: 31,
     ids: |tx| Ok(RestoreKey::all(tx)?.iter().map(RestoreKey::id).collect()),
     read: |tx, id| {
-        let row = RestoreKey::all(tx)?.into_iter().find(|row| row.id() == id);
-        Ok(row.map(|row| {
-            RestoreKey {
-                is_published: false,
-                ..row
-            }
-            .encode()
-        }))
+        let Some(mut row) = RestoreKey::all(tx)?.into_iter().find(|row| row.id() == id) else {
+            return Ok(None);
+        };
+        // Each shard checks the domain for itself.
+        row.is_published = false;
+        Ok(Some(row.encode()))
     },
     adopt: |tx, _, bytes| {
         if let Some(bytes) = bytes {
@@ -95,12 +92,12 @@ pub(crate) const SHARED: Sort = Sort {
 pub(crate) fn draw(tx: &mut Tx<'_>) -> StoreResult<SigningIdentity> {
     tx.delete_all(&Key::bucket_prefix(Table::Domains, 2))?;
     let signer = SigningIdentity::random(tx.rng);
-    RestoreKey {
+    let row = RestoreKey {
         key: signer.public().to_bytes(),
         at: tx.wall(),
         is_published: false,
-    }
-    .save(tx);
+    };
+    row.save(tx);
     Ok(signer)
 }
 
@@ -134,15 +131,13 @@ impl Task for Seen {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<RestoreKey>> {
-        for row in recent(tx)?
-            .into_iter()
-            .filter(|row| row.is_published != self.0.contains(&row.key))
-        {
-            RestoreKey {
-                is_published: !row.is_published,
-                ..row
+        let Self(published) = self;
+        for mut row in recent(tx)? {
+            let is_published = published.contains(&row.key);
+            if row.is_published != is_published {
+                row.is_published = is_published;
+                row.save(tx);
             }
-            .save(tx);
         }
         Ok(recent(tx)?)
     }
@@ -155,7 +150,9 @@ struct Awaited {
     domain: String,
     /// The key that signed the log.
     key: Option<[u8; 32]>,
+    /// How often the file was fetched for this log.
     looks: u8,
+    /// When it is fetched next.
     next: Timestamp,
     /// When the pause would end by itself.
     until: Timestamp,
@@ -163,7 +160,7 @@ struct Awaited {
     confirmed: Option<Timestamp>,
     /// Whether the domain confirmed a restore before this log's.
     was_confirmed: bool,
-    /// An offer is not being taken until the domain names its key.
+    /// An offer is held back until the domain names its key.
     is_offer_waiting: bool,
     /// The keys that the domain named when such an offer last waited.
     named: Vec<[u8; 32]>,
@@ -266,10 +263,10 @@ pub(crate) fn expect(
     };
 
     let was_confirmed = former.as_ref().is_some_and(Awaited::has_ever_confirmed);
-    let named = former
-        .filter(|row| row.domain == domain)
-        .map(|row| row.named)
-        .unwrap_or_default();
+    let named = match former {
+        Some(row) if row.domain == domain => row.named,
+        _ => Vec::new(),
+    };
     let row = Awaited {
         domain,
         key,
@@ -281,6 +278,7 @@ pub(crate) fn expect(
         is_offer_waiting: false,
         named,
     };
+
     tx.put(&Awaited::key(peer.id), &row);
     if row.may_end_pause(peer) {
         watch_event::of_case(tx, peer, "restore_signed", row.domain);
@@ -288,8 +286,8 @@ pub(crate) fn expect(
     Ok(())
 }
 
-/// Whether the peer's present log was taken because its domain named its key. A rival without that
-/// is no contest.
+/// Whether the peer's present log was accepted because its domain named its key. A rival whose key
+/// is not named does not contest it.
 pub(crate) fn was_named_ahead(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bool> {
     Ok(Awaited::of(tx, peer)?
         .is_some_and(|row| row.key.is_some_and(|key| row.named.contains(&key))))
@@ -303,18 +301,24 @@ pub(crate) fn ended_early(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bool
 /// The domain that can confirm a peer's paused or waiting restore, or that has lately confirmed
 /// one.
 pub(crate) fn view(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<RestoreCheckView>> {
-    let Some(Awaited {
-        domain, confirmed, ..
-    }) = Awaited::of(tx, peer.id)?
-    else {
+    let Some(row) = Awaited::of(tx, peer.id)? else {
         return Ok(None);
     };
+    if !peer.may_be_told() || peer.state == PeerState::Closed {
+        return Ok(None);
+    }
+
     let is_awaited = peer.doubts.paused_until.is_some()
         || peer.doubts.offer_awaiting_approval(tx.wall()).is_some();
-    let confirmed = confirmed.filter(|at| !is_awaited && tx.wall().since(*at) < FORMER_KEYS_KEPT);
-    let is_open = peer.may_be_told() && peer.state != PeerState::Closed;
-    Ok((is_open && (is_awaited || confirmed.is_some()))
-        .then_some(RestoreCheckView { domain, confirmed }))
+    let confirmed = match row.confirmed {
+        _ if is_awaited => None,
+        Some(at) if tx.wall().since(at) < FORMER_KEYS_KEPT => Some(at),
+        _ => return Ok(None),
+    };
+    Ok(Some(RestoreCheckView {
+        domain: row.domain,
+        confirmed,
+    }))
 }
 
 /// Drops the rows of a relationship that is erased.
@@ -322,16 +326,18 @@ pub(crate) fn erase(tx: &mut Tx<'_>, peer: RelationshipId) {
     tx.delete(&Awaited::key(peer));
 }
 
-/// One look at the keys of restores in a domain's file.
+/// One check of the keys of restores in a domain's file.
 #[derive(Clone, Debug)]
 pub struct Look {
+    /// The peer that was restored.
     pub peer: RelationshipId,
+    /// The domain whose file is to be fetched.
     pub domain: String,
-    /// How long it is until the look is due.
+    /// How long it is until the check is due.
     pub wait: Duration,
 }
 
-/// The look that is due first.
+/// Finds the check that is due first.
 #[derive(Debug)]
 pub struct Due;
 
@@ -339,28 +345,32 @@ impl Task for Due {
     type Output = Option<Look>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Option<Look>> {
-        let mut looks = Vec::new();
-        for (place, row) in tx.scan_all::<Awaited>(&Awaited::all())? {
-            let peer = Relationship::load(tx, RelationshipId::from_bytes(place.last_id()))?;
-            // A clock that went back must not delay it.
-            let wait = Some(row.next.since(tx.wall()))
-                .filter(|wait| *wait <= RESTORE_LOOK_EVERY)
-                .unwrap_or_default();
-            if row.may_end_pause(&peer) || row.is_offer_waiting {
-                looks.push(Look {
-                    peer: peer.id,
-                    domain: row.domain,
-                    wait,
-                });
+        let mut checks = Vec::new();
+        for (key, row) in tx.scan_all::<Awaited>(&Awaited::all())? {
+            let peer = Relationship::load(tx, RelationshipId::from_bytes(key.last_id()))?;
+            if !row.may_end_pause(&peer) && !row.is_offer_waiting {
+                continue;
             }
+
+            let mut wait = row.next.since(tx.wall());
+            if wait > RESTORE_LOOK_EVERY {
+                // The clock went back, which must not delay the check.
+                wait = Duration::ZERO;
+            }
+            checks.push(Look {
+                peer: peer.id,
+                domain: row.domain,
+                wait,
+            });
         }
-        Ok(looks.into_iter().min_by_key(|look| look.wait))
+        Ok(checks.into_iter().min_by_key(|check| check.wait))
     }
 }
 
-/// Stores what the file named, and plans the next look.
+/// Stores what the file named, and schedules the next check.
 #[derive(Debug)]
 pub struct Looked {
+    /// The check that was made.
     pub look: Look,
     /// The keys of restores in the file. Only the first [`RESTORE_KEYS_MAX`] count.
     pub named: Vec<[u8; 32]>,
@@ -371,13 +381,16 @@ impl Task for Looked {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        let Self { look, mut named } = self;
+        let Self {
+            look: check,
+            mut named,
+        } = self;
         named.truncate(RESTORE_KEYS_MAX);
-        let Some(mut peer) = Relationship::find(tx, look.peer)? else {
+        let Some(mut peer) = Relationship::find(tx, check.peer)? else {
             return Ok(());
         };
         // Another copy may have taken the peer's place while the file was fetched.
-        let Some(mut row) = Awaited::of(tx, peer.id)?.filter(|row| row.domain == look.domain)
+        let Some(mut row) = Awaited::of(tx, peer.id)?.filter(|row| row.domain == check.domain)
         else {
             return Ok(());
         };
@@ -400,9 +413,11 @@ impl Task for Looked {
         }
 
         // The time is random, so that the customers of one company don't all ask at once.
-        let longest = RESTORE_LOOK_EVERY / 2
-            + RESTORE_LOOK_EVERY * u32::from(tx.random_bytes::<1>()[0]) / 512;
-        row.next = now.after(longest.min(FIRST_WAIT * (1 << row.looks.min(8))));
+        let [random] = tx.random_bytes();
+        let jitter = RESTORE_LOOK_EVERY * u32::from(random) / 512;
+        let longest = RESTORE_LOOK_EVERY / 2 + jitter;
+        let backoff = FIRST_WAIT * (1 << row.looks.min(8));
+        row.next = now.after(backoff.min(longest));
         row.looks = row.looks.saturating_add(1);
         tx.put(&Awaited::key(peer.id), &row);
         Ok(())

@@ -11,7 +11,8 @@ use crate::{
     step::{store::StoreResult, table::Key, tx::Tx},
 };
 
-/// It is stored from the repeated denials until the company proves that it has the keys.
+/// A company has repeatedly said that it does not know us. The row stays until the company proves
+/// that it has the keys.
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct Denied {
     pub(crate) since: Timestamp,

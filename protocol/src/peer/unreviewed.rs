@@ -11,7 +11,8 @@ use crate::{
     step::{store::StoreResult, table::Key, tx::Tx},
 };
 
-/// It is one shard's own, since each is restored by itself.
+/// What still waits for review after a company's restore. Each shard has its own, since each is
+/// restored by itself.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(crate) struct Unreviewed {
     /// The list of systems may be incomplete, so no purge is confirmed.
@@ -47,6 +48,7 @@ impl Unreviewed {
         tx.put(&Key::meta("unreviewed"), self);
     }
 
+    /// Whether this API key, login or counter code is off until it is reviewed.
     pub(crate) fn has(&self, id: impl Into<[u8; 16]>) -> bool {
         self.ids.contains(&id.into())
     }

@@ -27,10 +27,10 @@ pub(crate) fn of_case(
     tx: &mut Tx<'_>,
     peer: &Relationship,
     event: &'static str,
-    shown: impl ToString,
+    shown_id: impl ToString,
 ) {
     let peer = Some(peer.petname.clone());
-    let id = Some(shown.to_string());
+    let id = Some(shown_id.to_string());
     tx.happened(WatchEvent {
         peer,
         id,

@@ -14,7 +14,8 @@ use crate::model::{address::by_place, time::Timestamp};
 
 const DAY_MS: u64 = 86_400_000;
 
-/// Part of a relationship's row. It is cleared when the peer announces different addresses.
+/// A peer's addresses beside those in its profile, as part of the relationship's row. They are
+/// cleared when the peer announces different ones.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Whereabouts {
     /// The addresses of an invitation, at one of which the peer has authenticated.
@@ -25,9 +26,9 @@ pub struct Whereabouts {
 
 impl Whereabouts {
     /// The distinct lists of known addresses, beginning with the one that the peer announced.
-    fn lists<'a>(&'a self, told: &'a [String]) -> Vec<&'a [String]> {
+    fn lists<'a>(&'a self, announced: &'a [String]) -> Vec<&'a [String]> {
         let mut lists: Vec<&[String]> = Vec::new();
-        for list in [told, &self.invited, &self.listed] {
+        for list in [announced, &self.invited, &self.listed] {
             if !list.is_empty() && !lists.contains(&list) {
                 lists.push(list);
             }
@@ -36,9 +37,9 @@ impl Whereabouts {
     }
 
     /// Every address that is known, each once.
-    pub(crate) fn all(&self, told: &[String]) -> Vec<String> {
+    pub(crate) fn all(&self, announced: &[String]) -> Vec<String> {
         let mut all: Vec<String> = Vec::new();
-        for address in self.lists(told).concat() {
+        for address in self.lists(announced).concat() {
             if !all.contains(&address) {
                 all.push(address);
             }
@@ -52,22 +53,30 @@ impl Whereabouts {
     /// The lists are interleaved, since only the first addresses are dialled and a stranger may
     /// have written a long one. Once a stranger has answered, the lists take turns, since one who
     /// took over an address would always win.
-    pub(crate) fn to_dial(&self, told: &[String], turn: usize, met_stranger: bool) -> Vec<String> {
-        let mut lists = self.lists(told);
-        let count = lists.len().max(1);
-        lists.rotate_left(turn % count);
-        lists.truncate(if met_stranger { 1 } else { count });
-        let mut addresses: Vec<String> = Vec::new();
-        for place in 0..lists
+    pub(crate) fn to_dial(
+        &self,
+        announced: &[String],
+        turn: usize,
+        met_stranger: bool,
+    ) -> Vec<String> {
+        let mut lists = self.lists(announced);
+        let list_count = lists.len().max(1);
+        lists.rotate_left(turn % list_count);
+        if met_stranger {
+            lists.truncate(1);
+        }
+
+        // Each time that all lists have had their turn, each starts one address later.
+        let round = turn / list_count;
+        let longest = lists
             .iter()
             .map(|list| list.len())
             .max()
-            .unwrap_or_default()
-        {
-            for address in lists
-                .iter()
-                .map(|list| &list[(place + turn / count) % list.len()])
-            {
+            .unwrap_or_default();
+        let mut addresses: Vec<String> = Vec::new();
+        for position in 0..longest {
+            for list in &lists {
+                let address = &list[(position + round) % list.len()];
                 if !addresses.contains(address) {
                     addresses.push(address.clone());
                 }
@@ -79,15 +88,18 @@ impl Whereabouts {
     /// Like [`Self::to_dial`] after a stranger has answered, for a company. From a list's second
     /// turn on, each of its hosts and ports is left out once, since one of them may lead to another
     /// node that always answers first.
-    pub(crate) fn to_dial_past_one(&self, told: &[String], turn: usize) -> Vec<String> {
-        let lists = self.lists(told);
-        let mut addresses = self.to_dial(told, turn, true);
-        let count = lists.len().max(1);
-        let places = by_place(lists.get(turn % count).copied().unwrap_or_default());
-        if let Some(left_out) = (turn / count % (places.len() + 1)).checked_sub(1)
-            && places.len() > 1
-        {
-            addresses.retain(|address| !places[left_out].contains(address));
+    pub(crate) fn to_dial_past_one(&self, announced: &[String], turn: usize) -> Vec<String> {
+        let lists = self.lists(announced);
+        let mut addresses = self.to_dial(announced, turn, true);
+        let list_count = lists.len().max(1);
+        let list = lists.get(turn % list_count).copied().unwrap_or_default();
+        let hosts = by_place(list);
+
+        // Round 0 leaves out no host, and round n the nth.
+        let round = turn / list_count % (hosts.len() + 1);
+        if round > 0 && hosts.len() > 1 {
+            let skipped = &hosts[round - 1];
+            addresses.retain(|address| !skipped.contains(address));
         }
         addresses
     }
@@ -114,19 +126,9 @@ pub(crate) enum DialTarget {
 impl Shards {
     /// Takes what the file lists now, and returns the addresses of the peer's shard if that is
     /// known.
-    pub(super) fn learn(&mut self, all: Vec<Vec<String>>, told: &[String]) -> Vec<String> {
-        let shared = Vec::from_iter(
-            all.iter()
-                .map(|shard| shard.iter().filter(|one| told.contains(one)).count()),
-        );
-        let most = shared.iter().copied().max().unwrap_or_default();
-        let best = Vec::from_iter(
-            (0..=u8::MAX)
-                .zip(shared)
-                .filter(|(_, count)| *count == most && most > 0),
-        );
-        if let [(number, _)] = best[..] {
-            self.own.get_or_insert(number);
+    pub(super) fn learn(&mut self, all: Vec<Vec<String>>, announced: &[String]) -> Vec<String> {
+        if self.own.is_none() {
+            self.own = best_matching_shard(&all, announced);
         }
 
         self.all = all;
@@ -146,20 +148,42 @@ impl Shards {
     /// have been wrong when we learned it.
     pub(crate) fn turn(mut self, turn: usize, met_stranger: bool, now: Timestamp) -> DialTarget {
         self.all.retain(|shard| !shard.is_empty());
-        let every = match self.own {
+        let period = match self.own {
             None if self.are_listed() => 2,
             Some(_) if self.are_listed() && met_stranger => 4,
             _ => return DialTarget::Own(turn),
         };
-        if turn % every != every - 1 {
-            return DialTarget::Own(turn - turn / every);
+        if turn % period != period - 1 {
+            return DialTarget::Own(turn - turn / period);
         }
 
         // The turns are counted in memory, so a computer that never runs for long begins at another
         // shard each day.
         let day = usize::try_from(now.as_millis() / DAY_MS).unwrap_or_default();
-        DialTarget::Other(self.all.swap_remove((turn / every + day) % self.all.len()))
+        let index = (turn / period + day) % self.all.len();
+        DialTarget::Other(self.all.swap_remove(index))
     }
+}
+
+/// The number of the shard that has the most of the peer's announced addresses. `None` if no shard
+/// has any, or several have as many.
+fn best_matching_shard(shards: &[Vec<String>], announced: &[String]) -> Option<u8> {
+    let match_counts: Vec<usize> = shards
+        .iter()
+        .map(|shard| {
+            shard
+                .iter()
+                .filter(|address| announced.contains(address))
+                .count()
+        })
+        .collect();
+    let highest = match_counts.iter().copied().max()?;
+
+    let mut best = (0..=u8::MAX)
+        .zip(match_counts)
+        .filter(|(_, count)| *count == highest);
+    let (number, _) = best.next()?;
+    (highest > 0 && best.next().is_none()).then_some(number)
 }
 
 #[cfg(test)]

@@ -1,9 +1,9 @@
-//! The computed answers that have left, each fixed for its month.
+//! The computed answers that were disclosed, each fixed for its month (`docs/PROTOCOL.md` §10.6).
 //!
-//! The node computes answers, and the engine sees a value only in the step in which it leaves. They
-//! are no records, so nothing that writes, removes, imports, searches or exports records reaches
+//! The node computes answers, and the engine sees a value only in the step that discloses it. They
+//! are not records, so nothing that writes, removes, imports, searches or exports records reaches
 //! them. Lending reads them through [`super::present`] and [`super::at_version`]. An answer's
-//! version is its place in the list, which only grows: by seven small entries a month at most,
+//! version is its position in the list, which only grows: by seven small entries a month at most,
 //! unless the clock is set back and forth.
 
 use serde::{Deserialize, Serialize};
@@ -30,13 +30,16 @@ use crate::{
 
 const ROW: &str = "answers";
 
-/// An answer that has left.
+/// An answer that was disclosed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FixedAnswer {
+    /// Which answer it is.
     pub answer: ComputedAnswer,
+    /// The month for which it holds.
     pub month: Month,
+    /// Its value.
     pub value: Scalar,
-    /// When it first left.
+    /// When it was first disclosed.
     pub at: Timestamp,
 }
 
@@ -45,7 +48,7 @@ impl FixedAnswer {
     /// is not compared.
     #[must_use]
     pub fn is(&self, answer: ComputedAnswer, month: Month) -> bool {
-        (self.answer, self.month.year, self.month.month) == (answer, month.year, month.month)
+        self.answer == answer && self.month.year == month.year && self.month.month == month.month
     }
 }
 
@@ -55,10 +58,11 @@ struct AnswersRow(Vec<FixedAnswer>);
 impl Coded for AnswersRow {}
 
 fn all(tx: &Tx<'_>) -> StoreResult<Vec<FixedAnswer>> {
-    Ok(tx.get::<AnswersRow>(&Key::meta(ROW))?.unwrap_or_default().0)
+    let AnswersRow(answers) = tx.get(&Key::meta(ROW))?.unwrap_or_default();
+    Ok(answers)
 }
 
-/// Lists every answer that has left, oldest first.
+/// Lists every answer that was disclosed, oldest first.
 #[derive(Debug)]
 pub struct List;
 
@@ -70,7 +74,8 @@ impl Task for List {
     }
 }
 
-/// Fixes answers that are about to leave without a grant. Returns the values that may leave.
+/// Fixes answers that are about to be disclosed without a grant. Returns the values that may be
+/// disclosed.
 #[derive(Debug)]
 pub struct Fix(pub MonthlyAnswers);
 
@@ -82,8 +87,8 @@ impl Task for Fix {
     }
 }
 
-/// Makes these the answers that are lent from now on. One that has left in that month keeps its
-/// value.
+/// Makes these the answers that are lent from now on. One that was already disclosed in that month
+/// keeps its value.
 pub(crate) fn fix(
     tx: &mut Tx<'_>,
     computed: MonthlyAnswers,
@@ -97,16 +102,14 @@ pub(crate) fn fix(
     }
 
     let mut fixed = all(tx)?;
-    let before = fixed.len();
+    let count_before = fixed.len();
     for (answer, value) in &mut values {
-        if let Some(first) = fixed.iter().find(|one| one.is(*answer, month)) {
+        if let Some(first) = fixed.iter().find(|earlier| earlier.is(*answer, month)) {
             value.clone_from(&first.value);
         }
-        if !fixed
-            .iter()
-            .rfind(|one| one.answer == *answer)
-            .is_some_and(|newest| newest.is(*answer, month))
-        {
+
+        let latest = fixed.iter().rfind(|earlier| earlier.answer == *answer);
+        if !latest.is_some_and(|latest| latest.is(*answer, month)) {
             fixed.push(FixedAnswer {
                 answer: *answer,
                 month,
@@ -116,7 +119,7 @@ pub(crate) fn fix(
         }
     }
 
-    if fixed.len() > before {
+    if fixed.len() > count_before {
         tx.put(&Key::meta(ROW), &AnswersRow(fixed));
     }
     Ok(values)
@@ -127,30 +130,30 @@ pub(crate) fn fix(
 pub(crate) fn newest(
     tx: &Tx<'_>,
     answer: ComputedAnswer,
-    is_wanted: impl Fn(&FixedAnswer, u64) -> bool,
+    matches: impl Fn(&FixedAnswer, u64) -> bool,
 ) -> StoreResult<Option<Present>> {
     let found = all(tx)?
         .into_iter()
         .zip(1..)
-        .filter(|(one, version)| one.answer == answer && is_wanted(one, *version));
+        .filter(|(fixed, version)| fixed.answer == answer && matches(fixed, *version));
     // A holder sees the time of lending. An earlier one would show that somebody else had the
     // answer before.
-    Ok(found.last().map(|(one, version)| Present {
-        value: Value::Scalar(one.value),
+    Ok(found.last().map(|(fixed, version)| Present {
+        value: Value::Scalar(fixed.value),
         version,
         at: Timestamp::default(),
     }))
 }
 
 /// Whether what was lent at this time is still the answer: its month is not over, and no other
-/// value has left since.
+/// value was disclosed since.
 pub(crate) fn holds_since(
     tx: &Tx<'_>,
     answer: ComputedAnswer,
     lent_at: Timestamp,
 ) -> StoreResult<bool> {
-    let newest = all(tx)?.into_iter().rfind(|one| one.answer == answer);
-    Ok(newest.is_some_and(|one| one.at <= lent_at && tx.wall() < one.month.ends))
+    let newest = all(tx)?.into_iter().rfind(|fixed| fixed.answer == answer);
+    Ok(newest.is_some_and(|fixed| fixed.at <= lent_at && tx.wall() < fixed.month.ends))
 }
 
 /// Refuses to write a record that would look like a computed answer.

@@ -1,8 +1,8 @@
 //! Stores the originals of documents, which are too large for a field.
 //!
-//! A file is a head and its parts. The head holds a random key, and the parts are sealed under it.
-//! So a removal reseals the bucket of the head alone, and no other removal reseals any part. Files
-//! are no records: no selector reaches them.
+//! A file is a header and its parts. The header holds a random key, and the parts are sealed under
+//! it. So a removal reseals the bucket of the header alone, and no other removal reseals any part.
+//! Files are not records: no selector reaches them.
 //!
 //! A file is written in several steps, and counts once its last part is there. It is needed for as
 //! long as a record names its fingerprint in [`ORIGINAL`].
@@ -33,7 +33,9 @@ pub const PART_BYTES: usize = 128 * 1024;
 pub struct File {
     /// Its SHA-256 in lower-case hexadecimal.
     pub fingerprint: String,
+    /// The name that it had when it was imported.
     pub name: String,
+    /// Its length.
     pub size_bytes: u64,
 }
 
@@ -59,44 +61,42 @@ impl Coded for Head {}
 
 /// The file with this fingerprint, if all of it is stored.
 pub fn find(tx: &Tx<'_>, fingerprint: &str) -> StoreResult<Option<File>> {
-    let head = tx.get::<Head>(&Key::file(tx.file_tag(fingerprint)))?;
-    Ok(head
-        .filter(|head| head.parts == head.file.parts())
-        .map(|head| head.file))
+    let header = tx.get::<Head>(&Key::file(tx.file_tag(fingerprint)))?;
+    Ok(header
+        .filter(|header| header.parts == header.file.parts())
+        .map(|header| header.file))
 }
 
 /// Writes one part. Part 0 begins the file anew, and any other is ignored unless it is the next
 /// one.
 pub fn write(tx: &mut Tx<'_>, file: &File, number: u32, bytes: &[u8]) -> StoreResult<()> {
     let tag = tx.file_tag(&file.fingerprint);
-    let head = match tx.get::<Head>(&Key::file(tag))? {
+    let header = match tx.get::<Head>(&Key::file(tag))? {
         _ if number == 0 => Head {
             file: file.clone(),
             key: StoredKey::keep(&SecretKey::random(tx.rng)),
             parts: 0,
         },
-        Some(head) if head.parts == number => head,
+        Some(header) if header.parts == number => header,
         _ => return Ok(()),
     };
-    let place = Key::file_part(tag, number);
 
+    let part_key = Key::file_part(tag, number);
     let sealed = seal(
-        &head.key.key(),
+        &header.key.key(),
         Domain::Row,
-        place.as_bytes(),
+        part_key.as_bytes(),
         bytes,
         Padding::Padme,
         tx.rng,
     );
-    tx.put_raw(&place, sealed);
+    tx.put_raw(&part_key, sealed);
 
-    tx.put(
-        &Key::file(tag),
-        &Head {
-            parts: number + 1,
-            ..head
-        },
-    );
+    let header = Head {
+        parts: number + 1,
+        ..header
+    };
+    tx.put(&Key::file(tag), &header);
     Ok(())
 }
 
@@ -107,21 +107,21 @@ pub fn read(
     number: u32,
 ) -> StoreResult<Option<Zeroizing<Vec<u8>>>> {
     let tag = tx.file_tag(fingerprint);
-    let Some(head) = tx
-        .get::<Head>(&Key::file(tag))?
-        .filter(|head| number < head.parts)
-    else {
+    let Some(header) = tx.get::<Head>(&Key::file(tag))? else {
         return Ok(None);
     };
+    if number >= header.parts {
+        return Ok(None);
+    }
 
-    let place = Key::file_part(tag, number);
+    let part_key = Key::file_part(tag, number);
     let sealed = tx
-        .get_raw(&place)?
+        .get_raw(&part_key)?
         .ok_or_else(|| StoreFault::damaged("a part of a file is missing"))?;
     let opened = open(
-        &head.key.key(),
+        &header.key.key(),
         Domain::Row,
-        place.as_bytes(),
+        part_key.as_bytes(),
         &sealed,
         Padding::Padme,
     );
@@ -133,10 +133,13 @@ pub fn read(
 /// Removes a file, whole or not, and has its key shredded.
 pub fn remove(tx: &mut Tx<'_>, fingerprint: &str) -> StoreResult<()> {
     let tag = tx.file_tag(fingerprint);
-    let Some(head) = tx.get::<Head>(&Key::file(tag))? else {
+    let Some(header) = tx.get::<Head>(&Key::file(tag))? else {
         return Ok(());
     };
-    (0..head.file.parts()).for_each(|number| tx.delete(&Key::file_part(tag, number)));
+
+    for number in 0..header.file.parts() {
+        tx.delete(&Key::file_part(tag, number));
+    }
     tx.delete(&Key::file(tag));
     Job::reseal(tx, tag[0])
 }
@@ -144,10 +147,10 @@ pub fn remove(tx: &mut Tx<'_>, fingerprint: &str) -> StoreResult<()> {
 /// The fingerprints of up to `limit` files after this one, including those that are not whole.
 pub fn stored(tx: &Tx<'_>, after: Option<&str>, limit: usize) -> StoreResult<Vec<String>> {
     let after = after.map(|fingerprint| Key::file(tx.file_tag(fingerprint)));
-    let heads = tx.scan::<Head>(&Key::table(Table::Files), after.as_ref(), limit)?;
-    Ok(heads
+    let headers = tx.scan::<Head>(&Key::table(Table::Files), after.as_ref(), limit)?;
+    Ok(headers
         .into_iter()
-        .map(|(_, head)| head.file.fingerprint)
+        .map(|(_, header)| header.file.fingerprint)
         .collect())
 }
 
@@ -157,12 +160,12 @@ pub fn named(tx: &Tx<'_>, kind: &Kind, page: &Page) -> StepResult<Listing<String
     let rows = super::rows(tx, Some(kind), page)?;
     let mut items = Vec::new();
     for row in &rows {
-        let own = row
-            .fields
-            .iter()
-            .filter(|field| !field.source.starts_with(super::SOURCE_GIVEN));
-        for field in own.filter(|field| field.name.as_str() == ORIGINAL) {
-            items.push(super::load(tx, &row.path().field(field.name.clone()), field)?.to_string());
+        for field in &row.fields {
+            let is_given = field.source.starts_with(super::SOURCE_GIVEN);
+            if field.name.as_str() == ORIGINAL && !is_given {
+                let path = row.path().field(field.name.clone());
+                items.push(super::load(tx, &path, field)?.to_string());
+            }
         }
     }
 

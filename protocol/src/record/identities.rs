@@ -1,7 +1,8 @@
 //! The index from a file's identifiers and natural keys to the records that they came with.
 //!
-//! A mark is the blinded form of one of these. It may lead to a record that was removed, or that an
-//! interrupted import did not get to write, so whoever follows it has to look for the record.
+//! The index is keyed by the blinded form of one of these, its identity tag. A tag may lead to a
+//! record that was removed, or that an interrupted import did not get to write, so callers have to
+//! check that the record exists.
 
 use serde::{Deserialize, Serialize};
 
@@ -15,14 +16,16 @@ use crate::step::{
 /// The most records that one identity can refer to.
 const SAME_IDENTITY_MAX: usize = 16;
 
-/// A blinded identifier: its prefix, and the whole text.
+/// A source's own identifier of a record, blinded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Given {
+    /// The tag of its prefix, such as `uid:`.
     pub(crate) sort: [u8; 16],
+    /// The tag of the whole identifier.
     pub(crate) whole: [u8; 16],
 }
 
-/// A record that a mark leads to.
+/// A record that an identity tag leads to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Known {
     pub(crate) record: [u8; 16],
@@ -33,58 +36,59 @@ pub(crate) struct Known {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct IdentityRow(Vec<Known>);
 
-/// The records that a mark leads to, the first known first.
-pub(crate) fn of(tx: &Tx<'_>, mark: [u8; 16]) -> StoreResult<Vec<Known>> {
-    Ok(tx
-        .packed::<IdentityRow>(&Key::identity(mark))?
-        .unwrap_or_default()
-        .0)
+/// The records that an identity tag leads to, oldest first.
+pub(crate) fn of(tx: &Tx<'_>, identity_tag: [u8; 16]) -> StoreResult<Vec<Known>> {
+    let IdentityRow(records) = tx.packed(&Key::identity(identity_tag))?.unwrap_or_default();
+    Ok(records)
 }
 
-/// Lets a mark lead to a record. It writes nothing if that is so already, or if the mark has too
-/// many.
-pub(crate) fn note(tx: &mut Tx<'_>, mark: [u8; 16], known: Known) -> StoreResult<()> {
-    let mut all = of(tx, mark)?;
-    match all.iter().position(|other| other.record == known.record) {
-        Some(same) if known.given.is_some() && all[same] != known => all[same] = known,
-        None if all.len() < SAME_IDENTITY_MAX => all.push(known),
+/// Makes an identity tag lead to a record. It writes nothing if that is so already, or if the tag
+/// has too many.
+pub(crate) fn note(tx: &mut Tx<'_>, identity_tag: [u8; 16], entry: Known) -> StoreResult<()> {
+    let mut entries = of(tx, identity_tag)?;
+    match entries
+        .iter()
+        .position(|other| other.record == entry.record)
+    {
+        Some(index) if entry.given.is_some() && entries[index] != entry => entries[index] = entry,
+        None if entries.len() < SAME_IDENTITY_MAX => entries.push(entry),
         _ => return Ok(()),
     }
-    tx.put_packed(&Key::identity(mark), &IdentityRow(all))
+    tx.put_packed(&Key::identity(identity_tag), &IdentityRow(entries))
 }
 
 impl Packed for IdentityRow {
     const TABLE: Table = Table::Identities;
     const PACKS: Table = Table::IdentityPacks;
 
-    fn write_shape(&self, to: &mut Vec<u8>) {
-        for known in &self.0 {
-            to.push(u8::from(known.given.is_some()));
-            to.extend(known.given.iter().flat_map(|given| given.sort));
+    fn write_shape(&self, out: &mut Vec<u8>) {
+        for entry in &self.0 {
+            out.push(u8::from(entry.given.is_some()));
+            out.extend(entry.given.iter().flat_map(|source_id| source_id.sort));
         }
     }
 
-    fn write_rest(&self, to: &mut Vec<u8>) {
-        for known in &self.0 {
-            to.extend_from_slice(&known.record);
-            to.extend(known.given.iter().flat_map(|given| given.whole));
+    fn write_rest(&self, out: &mut Vec<u8>) {
+        for entry in &self.0 {
+            out.extend_from_slice(&entry.record);
+            out.extend(entry.given.iter().flat_map(|source_id| source_id.whole));
         }
     }
 
     fn read(mut shape: &[u8], mut rest: &[u8]) -> Option<Self> {
-        let tag = |from: &mut &[u8]| <[u8; 16]>::try_from(from.split_off(..16)?).ok();
-        let mut all = Vec::new();
-        while let Some(has_given) = shape.split_off_first() {
-            let record = tag(&mut rest)?;
-            let given = match has_given {
+        let take_tag = |bytes: &mut &[u8]| <[u8; 16]>::try_from(bytes.split_off(..16)?).ok();
+        let mut entries = Vec::new();
+        while let Some(has_source_id) = shape.split_off_first() {
+            let record = take_tag(&mut rest)?;
+            let given = match has_source_id {
                 0 => None,
                 _ => Some(Given {
-                    sort: tag(&mut shape)?,
-                    whole: tag(&mut rest)?,
+                    sort: take_tag(&mut shape)?,
+                    whole: take_tag(&mut rest)?,
                 }),
             };
-            all.push(Known { record, given });
+            entries.push(Known { record, given });
         }
-        rest.is_empty().then_some(Self(all))
+        rest.is_empty().then_some(Self(entries))
     }
 }

@@ -1,7 +1,7 @@
 //! The last imported values of fields that the person has since edited or removed.
 //!
 //! Importing the same file again must not undo the person's changes. An untouched field still holds
-//! the imported value. For the others a keyed digest is kept, which reveals only equality.
+//! the imported value. For the others a keyed digest is stored, which reveals only equality.
 
 use serde::{Deserialize, Serialize};
 
@@ -51,6 +51,7 @@ impl ImportDigests {
         self.row.0.is_empty()
     }
 
+    /// The digest of the value that was last imported into this field.
     pub(crate) fn of(&self, tx: &Tx<'_>, name: &FieldName) -> Option<[u8; 8]> {
         if self.is_empty() {
             return None;
@@ -69,16 +70,21 @@ impl ImportDigests {
         self.row.0.iter().any(|(_, known)| *known == digest)
     }
 
+    /// Remembers the value that was imported into this field.
     pub(crate) fn note(&mut self, tx: &Tx<'_>, name: &FieldName, value: &Value) {
         self.put(tx.field_tag(name), Some(tx.value_tag(value)));
     }
 
     /// Sets or removes a field's digest.
     pub(crate) fn put(&mut self, field: [u8; 8], digest: Option<[u8; 8]>) {
-        let before = self.row.0.len();
-        self.row.0.retain(|(known, _)| *known != field);
-        self.changed |= digest.is_some() || self.row.0.len() != before;
-        self.row.0.extend(digest.map(|digest| (field, digest)));
+        let count_before = self.row.0.len();
+        self.row.0.retain(|(existing, _)| *existing != field);
+        self.changed |= self.row.0.len() != count_before;
+
+        if let Some(digest) = digest {
+            self.row.0.push((field, digest));
+            self.changed = true;
+        }
     }
 
     pub(crate) fn forget(&mut self) {
@@ -86,6 +92,7 @@ impl ImportDigests {
         self.row.0.clear();
     }
 
+    /// Writes the row if it changed, or deletes it if it became empty.
     pub(crate) fn save(self, tx: &mut Tx<'_>) {
         if !self.changed {
             return;

@@ -33,14 +33,17 @@ impl Labels {
         Ok(tx.get(&Key::meta(Self::ROW))?.unwrap_or_default())
     }
 
-    /// Adds the labels of these fields, and of no others, if the record has room for them.
+    /// Adds a field that lists the labels of these fields, and of no others, unless the record is
+    /// full.
     pub(crate) fn enclose(&self, kind: &Kind, fields: &mut Vec<(FieldName, Value)>) {
-        let labels = fields
+        let labels: Vec<Scalar> = fields
             .iter()
-            .filter_map(|(name, _)| self.0.get(&(kind.clone(), name.clone())));
-        let labels: Vec<Scalar> = labels.cloned().map(Scalar::Text).collect();
-        let is_free = fields.iter().all(|(name, _)| name.as_str() != THEIR_LABELS);
-        if !labels.is_empty() && is_free && fields.len() < FIELDS_PER_RECORD_MAX {
+            .filter_map(|(name, _)| self.0.get(&(kind.clone(), name.clone())))
+            .map(|label| Scalar::Text(label.clone()))
+            .collect();
+
+        let has_labels_field = fields.iter().any(|(name, _)| name.as_str() == THEIR_LABELS);
+        if !labels.is_empty() && !has_labels_field && fields.len() < FIELDS_PER_RECORD_MAX {
             fields.push((FieldName::known(THEIR_LABELS), Value::List(labels)));
         }
     }

@@ -1,4 +1,4 @@
-//! How a record lies in its pack.
+//! How a record is encoded in its pack.
 
 use super::{FieldRow, RecordRow};
 use crate::{
@@ -15,22 +15,23 @@ impl Packed for RecordRow {
     const TABLE: Table = Table::Records;
     const PACKS: Table = Table::RecordPacks;
 
-    fn write_shape(&self, to: &mut Vec<u8>) {
-        append(&(&self.kind, self.last_version, self.fields.len()), to);
+    fn write_shape(&self, out: &mut Vec<u8>) {
+        append(&(&self.kind, self.last_version, self.fields.len()), out);
         let mut previous = None;
         for field in &self.fields {
+            // Time and source are written only where they differ from those of the previous field.
             let origin = Some((field.at, &field.source));
             let new_origin = if origin == previous { None } else { origin };
-            append(&(&field.name, field.version, new_origin), to);
+            append(&(&field.name, field.version, new_origin), out);
             previous = origin;
         }
     }
 
-    fn write_rest(&self, to: &mut Vec<u8>) {
-        append(&self.id, to);
-        self.fields
-            .iter()
-            .for_each(|field| append(&field.value, to));
+    fn write_rest(&self, out: &mut Vec<u8>) {
+        append(&self.id, out);
+        for field in &self.fields {
+            append(&field.value, out);
+        }
     }
 
     fn read(mut shape: &[u8], mut rest: &[u8]) -> Option<Self> {
@@ -40,8 +41,13 @@ impl Packed for RecordRow {
         for _ in 0..count {
             let (name, version, origin): (_, _, Option<(Timestamp, String)>) =
                 take_stored(&mut shape)?;
-            let (at, source) =
-                origin.or_else(|| fields.last().map(|field| (field.at, field.source.clone())))?;
+            let (at, source) = match origin {
+                Some(origin) => origin,
+                None => {
+                    let previous = fields.last()?;
+                    (previous.at, previous.source.clone())
+                }
+            };
             fields.push(FieldRow {
                 name,
                 value: take_stored(&mut rest)?,

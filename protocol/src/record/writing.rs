@@ -33,44 +33,51 @@ const INLINE_MAX_BYTES: usize = 1_024;
 pub fn set(tx: &mut Tx<'_>, items: &[SetItem]) -> StepResult<Vec<Written>> {
     let mut written = Vec::with_capacity(items.len());
     for item in items {
-        let path = item.path.to_string();
         if item.path.field.is_id() {
+            let path = item.path.to_string();
             return Err(Refusal::IdIsBuiltIn { path }.into());
         }
 
-        let present = row_of(tx, &item.path.record)?.and_then(|row| {
-            row.fields
-                .into_iter()
-                .find(|field| field.name == item.path.field)
-        });
-        let value = match &item.input {
-            Input::Typed(value) => value.clone().checked(),
-            Input::Written { text, readings } => {
-                let present_type = match &present {
-                    Some(field) => Some(load(tx, &item.path, field)?.kind_of()),
-                    None => None,
-                };
-                let expected = item
-                    .explicit
-                    .or(item.schema)
-                    .or(present_type)
-                    .unwrap_or(Type::Text);
-
-                match readings
-                    .iter()
-                    .find(|reading| reading.kind_of() == expected)
-                {
-                    Some(reading) => reading.clone().checked(),
-                    None => Value::parse(expected, text),
-                }
-            }
-        };
-        let value = value.map_err(|error| Refusal::bad_value(&path, &error))?;
+        let value = parse_input(tx, item)?;
         written.push(write(tx, &item.path, value, SOURCE_TYPED)?);
     }
     Ok(written)
 }
 
+/// Converts an item's input to a valid value. Text is parsed as the type that the caller names, or
+/// else the schema's, or else that of the field's current value.
+fn parse_input(tx: &Tx<'_>, item: &SetItem) -> StepResult<Value> {
+    let fields = row_of(tx, &item.path.record)?
+        .map(|row| row.fields)
+        .unwrap_or_default();
+    let current = fields.iter().find(|field| field.name == item.path.field);
+
+    let value = match &item.input {
+        Input::Typed(value) => value.clone().checked(),
+        Input::Written { text, readings } => {
+            let current_type = match current {
+                Some(field) => Some(load(tx, &item.path, field)?.kind_of()),
+                None => None,
+            };
+            let expected = item
+                .explicit
+                .or(item.schema)
+                .or(current_type)
+                .unwrap_or(Type::Text);
+
+            match readings
+                .iter()
+                .find(|reading| reading.kind_of() == expected)
+            {
+                Some(reading) => reading.clone().checked(),
+                None => Value::parse(expected, text),
+            }
+        }
+    };
+    value.map_err(|error| Refusal::bad_value(&item.path.to_string(), &error).into())
+}
+
+/// Writes one valid value, and updates the counts.
 pub(crate) fn write(
     tx: &mut Tx<'_>,
     path: &FieldPath,
@@ -78,9 +85,9 @@ pub(crate) fn write(
     source: &str,
 ) -> StepResult<Written> {
     answers::refuse_writing(&path.record.kind)?;
-    let mut writing = Writing::begin(tx, &path.record, Tombstones::Some)?;
-    let written = writing.write(tx, &path.field, value, source)?;
-    let added = writing.finish(tx)?;
+    let mut editor = Writing::begin(tx, &path.record, Tombstones::Some)?;
+    let written = editor.write(tx, &path.field, value, source)?;
+    let added = editor.finish(tx)?;
     add(tx, added)?;
     Ok(written)
 }
@@ -108,9 +115,9 @@ pub(crate) fn insert(
             source: source.to_owned(),
         };
         match fields.binary_search_by(|other| other.name.cmp(&field.name)) {
-            Ok(place) => fields[place] = field,
+            Ok(index) => fields[index] = field,
             Err(_) if fields.len() >= FIELDS_PER_RECORD_MAX => return Err(too_many_fields(record)),
-            Err(place) => fields.insert(place, field),
+            Err(index) => fields.insert(index, field),
         }
     }
 
@@ -133,7 +140,7 @@ pub(crate) fn insert(
     Ok(added)
 }
 
-/// Gives a long value its own row.
+/// Gives a long value its own row. Returns what the record's row holds for it.
 fn keep(tx: &mut Tx<'_>, record: [u8; 16], name: &FieldName, version: u64, value: Value) -> Kept {
     if value.encoded_bytes() <= INLINE_MAX_BYTES {
         return Kept::Here(value);
@@ -163,19 +170,15 @@ pub fn remove(
 ) -> StepResult<Vec<Removed>> {
     if let Some(row) = row_of(tx, record)? {
         // Importing the same file again must not bring back what a person removed.
-        let mut brought = ImportDigests::load(tx, tx.record_tag(record))?;
-        let gone = row
-            .fields
-            .iter()
-            .filter(|one| field.is_none_or(|field| one.name == *field));
-        for one in gone.filter(|one| one.source != SOURCE_TYPED) {
-            brought.note(
-                tx,
-                &one.name,
-                &load(tx, &record.field(one.name.clone()), one)?,
-            );
+        let mut digests = ImportDigests::load(tx, tx.record_tag(record))?;
+        for stored in &row.fields {
+            let is_removed = field.is_none_or(|name| stored.name == *name);
+            if is_removed && stored.source != SOURCE_TYPED {
+                let value = load(tx, &record.field(stored.name.clone()), stored)?;
+                digests.note(tx, &stored.name, &value);
+            }
         }
-        brought.save(tx);
+        digests.save(tx);
     } else {
         // A home from before computed answers may have records of that kind, and they can be
         // removed.
@@ -194,58 +197,20 @@ pub(crate) fn take_out(
     let mut row: RecordRow = tx.packed(&key)?.ok_or_else(|| Refusal::NoRecord {
         record: record.to_string(),
     })?;
-    let removed = |field: &FieldRow| Removed {
-        path: record.field(field.name.clone()),
-        version: field.version,
-    };
     let fields_before = row.fields.len();
 
-    let (gone, versions, long_values) = match field {
-        Some(name) if name.is_id() => {
-            return Err(Refusal::IdIsBuiltIn {
-                path: format!("{record}/{ID_FIELD}"),
-            }
-            .into());
-        }
-        Some(name) => {
-            let field_tag = tx.field_tag(name);
-            let versions = Key::versions_of(record_tag, field_tag);
-            let gone = match row.fields.iter().position(|field| field.name == *name) {
-                Some(place) => removed(&row.fields.remove(place)),
-                // An import removed the field, and only its history is left.
-                None => {
-                    let past = tx.scan_all::<VersionRow>(&versions)?.pop();
-                    removed(
-                        &past
-                            .ok_or_else(|| no_field(&row, &record.field(name.clone())))?
-                            .1
-                            .0,
-                    )
-                }
-            };
-
-            (
-                vec![gone],
-                versions,
-                Key::long_values_of(record_tag, field_tag),
-            )
-        }
+    let removed = match field {
+        Some(name) => vec![remove_field(tx, record, &mut row, name)?],
         None => {
-            let gone = std::mem::take(&mut row.fields)
+            tx.delete_all(&Key::all_versions_of(record_tag))?;
+            tx.delete_all(&Key::all_long_values_of(record_tag))?;
+            let fields = std::mem::take(&mut row.fields);
+            fields
                 .iter()
-                .map(removed)
-                .collect();
-            (
-                gone,
-                Key::all_versions_of(record_tag),
-                Key::all_long_values_of(record_tag),
-            )
+                .map(|field| to_removed(record, field))
+                .collect()
         }
     };
-
-    for prefix in [versions, long_values] {
-        tx.delete_all(&prefix)?;
-    }
 
     if row.fields.is_empty() {
         tx.delete_packed::<RecordRow>(&key)?;
@@ -268,7 +233,43 @@ pub(crate) fn take_out(
         counts.records = counts.records.saturating_sub(records);
         counts.fields = counts.fields.saturating_sub(fields);
     })?;
-    Ok(gone)
+    Ok(removed)
+}
+
+/// Takes one field out of a record's row, and deletes its history and long values.
+fn remove_field(
+    tx: &mut Tx<'_>,
+    record: &RecordPath,
+    row: &mut RecordRow,
+    name: &FieldName,
+) -> StepResult<Removed> {
+    if name.is_id() {
+        let path = format!("{record}/{ID_FIELD}");
+        return Err(Refusal::IdIsBuiltIn { path }.into());
+    }
+
+    let record_tag = tx.record_tag(record);
+    let field_tag = tx.field_tag(name);
+    let versions = Key::versions_of(record_tag, field_tag);
+    let newest = match row.fields.iter().position(|field| field.name == *name) {
+        Some(index) => row.fields.remove(index),
+        // An import removed the field, and only its history is left.
+        None => match tx.scan_all::<VersionRow>(&versions)?.pop() {
+            Some((_, VersionRow(field))) => field,
+            None => return Err(no_field(row, &record.field(name.clone())).into()),
+        },
+    };
+
+    tx.delete_all(&versions)?;
+    tx.delete_all(&Key::long_values_of(record_tag, field_tag))?;
+    Ok(to_removed(record, &newest))
+}
+
+fn to_removed(record: &RecordPath, field: &FieldRow) -> Removed {
+    Removed {
+        path: record.field(field.name.clone()),
+        version: field.version,
+    }
 }
 
 /// Adds new records and fields to the counts.
@@ -352,6 +353,7 @@ impl<'r> Writing<'r> {
         })
     }
 
+    /// The index of a field in the row, or else where it belongs.
     pub(crate) fn place(&self, name: &FieldName) -> Result<usize, usize> {
         self.row
             .fields
@@ -361,32 +363,30 @@ impl<'r> Writing<'r> {
     /// Whether the field has this value already.
     pub(crate) fn holds(&self, tx: &Tx<'_>, name: &FieldName, value: &Value) -> StoreResult<bool> {
         match self.place(name) {
-            Ok(place) => self.is_at(tx, place, value),
+            Ok(index) => self.is_at(tx, index, value),
             Err(_) => Ok(false),
         }
     }
 
-    pub(crate) fn is_at(&self, tx: &Tx<'_>, place: usize, value: &Value) -> StoreResult<bool> {
-        let field = &self.row.fields[place];
+    /// Whether the field at this index has this value.
+    pub(crate) fn is_at(&self, tx: &Tx<'_>, index: usize, value: &Value) -> StoreResult<bool> {
+        let field = &self.row.fields[index];
         match &field.value {
-            Kept::Here(present) => Ok(present == value),
+            Kept::Here(current) => Ok(current == value),
             Kept::Apart => Ok(load(tx, &self.record.field(field.name.clone()), field)? == *value),
         }
     }
 
     /// The field's value, if it has one.
     pub(crate) fn value(&self, tx: &Tx<'_>, name: &FieldName) -> StoreResult<Option<Value>> {
-        let Ok(place) = self.place(name) else {
+        let Ok(index) = self.place(name) else {
             return Ok(None);
         };
-        load(
-            tx,
-            &self.record.field(name.clone()),
-            &self.row.fields[place],
-        )
-        .map(Some)
+        let path = self.record.field(name.clone());
+        load(tx, &path, &self.row.fields[index]).map(Some)
     }
 
+    /// Writes a new version of a field, unless it has this value from this source already.
     pub(crate) fn write(
         &mut self,
         tx: &mut Tx<'_>,
@@ -395,15 +395,15 @@ impl<'r> Writing<'r> {
         source: &str,
     ) -> StepResult<Written> {
         let path = self.record.field(name.clone());
-        if let Ok(place) = self.place(name) {
-            let present = &self.row.fields[place];
+        if let Ok(index) = self.place(name) {
+            let current = &self.row.fields[index];
             // The same criteria are new when they are stated for the next customer.
             let is_restated = name.as_str().ends_with(CONCLUDED)
-                && present.version <= last_about_another(tx, self.record)?;
-            if !is_restated && present.source == source && self.is_at(tx, place, &value)? {
+                && current.version <= last_about_another(tx, self.record)?;
+            if !is_restated && current.source == source && self.is_at(tx, index, &value)? {
                 return Ok(Written {
                     path,
-                    version: present.version,
+                    version: current.version,
                     unchanged: true,
                     made_record: false,
                 });
@@ -418,28 +418,29 @@ impl<'r> Writing<'r> {
     /// no digest.
     fn note_typed(&mut self, tx: &Tx<'_>, name: &FieldName, source: &str) -> StoreResult<()> {
         if source != SOURCE_TYPED {
-            if let Some(brought) = &mut self.brought {
-                brought.put(tx.field_tag(name), None);
+            if let Some(digests) = &mut self.brought {
+                digests.put(tx.field_tag(name), None);
             }
             return Ok(());
         }
-        let Ok(place) = self.place(name) else {
+        let Ok(index) = self.place(name) else {
             return Ok(());
         };
 
-        if self.row.fields[place].source != SOURCE_TYPED
+        if self.row.fields[index].source != SOURCE_TYPED
             && let Some(value) = self.value(tx, name)?
         {
-            let mut brought = match self.brought.take() {
-                Some(brought) => brought,
+            let mut digests = match self.brought.take() {
+                Some(digests) => digests,
                 None => ImportDigests::load(tx, self.tag)?,
             };
-            brought.note(tx, name, &value);
-            self.brought = Some(brought);
+            digests.note(tx, name, &value);
+            self.brought = Some(digests);
         }
         Ok(())
     }
 
+    /// Writes a new version of a field, and moves the current one to its history.
     pub(crate) fn put(
         &mut self,
         tx: &mut Tx<'_>,
@@ -448,13 +449,13 @@ impl<'r> Writing<'r> {
         source: &str,
         at: Timestamp,
     ) -> StepResult<Written> {
-        let place = self.place(name);
-        if let Ok(place) = place {
-            let present = &self.row.fields[place];
+        let position = self.place(name);
+        if let Ok(index) = position {
+            let current = &self.row.fields[index];
             let field_tag = tx.field_tag(name);
             tx.put(
-                &Key::version(self.tag, field_tag, present.version),
-                &VersionRow(present.clone()),
+                &Key::version(self.tag, field_tag, current.version),
+                &VersionRow(current.clone()),
             );
         } else if self.row.fields.len() >= FIELDS_PER_RECORD_MAX {
             return Err(too_many_fields(self.record));
@@ -471,9 +472,9 @@ impl<'r> Writing<'r> {
             at,
             source: source.to_owned(),
         };
-        match place {
-            Ok(place) => self.row.fields[place] = field,
-            Err(place) => self.row.fields.insert(place, field),
+        match position {
+            Ok(index) => self.row.fields[index] = field,
+            Err(index) => self.row.fields.insert(index, field),
         }
 
         let made_record = self.is_new && self.row.fields.len() == 1;
@@ -492,17 +493,18 @@ impl<'r> Writing<'r> {
         tx: &mut Tx<'_>,
         name: &FieldName,
     ) -> StoreResult<Option<Removed>> {
-        let Ok(place) = self.place(name) else {
+        let Ok(index) = self.place(name) else {
             return Ok(None);
         };
 
-        let field = self.row.fields.remove(place);
+        let field = self.row.fields.remove(index);
         let version = field.version;
         let field_tag = tx.field_tag(name);
         tx.put(
             &Key::version(self.tag, field_tag, version),
             &VersionRow(field),
         );
+
         count(tx, |counts| counts.fields = counts.fields.saturating_sub(1))?;
         self.fields_before -= 1;
         self.changed = true;
@@ -514,8 +516,8 @@ impl<'r> Writing<'r> {
 
     /// Writes the row if it changed. Returns how many records and fields were added.
     pub(crate) fn finish(mut self, tx: &mut Tx<'_>) -> StoreResult<Counts> {
-        if let Some(brought) = self.brought.take() {
-            brought.save(tx);
+        if let Some(digests) = self.brought.take() {
+            digests.save(tx);
         }
         if !self.changed {
             return Ok(Counts::default());
@@ -523,10 +525,10 @@ impl<'r> Writing<'r> {
 
         tx.put_packed(&self.key, &self.row)?;
         tx.note_changed(self.record);
-        let more = self.row.fields.len() - self.fields_before;
+        let added_fields = self.row.fields.len() - self.fields_before;
         Ok(Counts {
             records: u64::from(self.is_new),
-            fields: u64::try_from(more).expect("a record holds few fields"),
+            fields: u64::try_from(added_fields).expect("a record holds few fields"),
         })
     }
 }

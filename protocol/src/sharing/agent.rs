@@ -49,7 +49,7 @@ impl AgentId {
     pub fn of(name: &str) -> Self {
         let hash =
             allod_crypto::sha256(&[b"allod/agent/1", name.nfc().collect::<String>().as_bytes()]);
-        Self::from_bytes(std::array::from_fn(|place| hash[place]))
+        Self::from_bytes(std::array::from_fn(|i| hash[i]))
     }
 
     /// Lists the assistants in a store. This needs no keys, so it also works on a locked node.
@@ -61,6 +61,7 @@ impl AgentId {
             .collect())
     }
 
+    /// The key of this assistant's row in `table`.
     pub(crate) fn key(self, table: Table) -> Key {
         Key::table(table).and(self.as_bytes())
     }
@@ -74,6 +75,7 @@ pub struct Agent {
     /// The company that runs its model, as the person stated it. `None` if the model runs on this
     /// computer.
     pub company: Option<String>,
+    /// The person's relationship with it.
     pub relationship: RelationshipId,
     /// The key prefix of its own rows. It is random, so a later assistant of the same name inherits
     /// nothing.
@@ -83,6 +85,7 @@ pub struct Agent {
 impl Coded for Agent {}
 
 impl Agent {
+    /// Loads the rows of all assistants.
     pub(crate) fn all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
         Ok(tx
             .scan(&Key::table(Table::Agents), None, AGENTS_MAX)?
@@ -118,43 +121,46 @@ impl fmt::Debug for VaultRow {
     }
 }
 
-/// The duration that an assistant asked for, rounded up to whole minutes. Without `until` it is the
-/// default loan.
+/// The duration that an assistant asked for at `at`, rounded up to whole minutes. Without `until`
+/// it is the default duration.
 #[must_use]
 pub fn wished(at: Timestamp, until: Option<Timestamp>) -> Duration {
-    until.map_or(AGENT_LOAN, |until| {
-        Duration::from_secs(until.since(at).as_secs().div_ceil(60).max(1) * 60)
-    })
+    let Some(until) = until else {
+        return AGENT_LOAN;
+    };
+    let minutes = until.since(at).as_secs().div_ceil(60).max(1);
+    Duration::from_secs(minutes * 60)
 }
 
-/// When a loan ends if the person names no time. An assistant gets at most an hour from the
+/// When a grant ends if the person names no time. An assistant gets at most an hour from the
 /// approval, whatever it asked for.
 pub(crate) fn default_end(
     tx: &Tx<'_>,
     peer: &Relationship,
     ask: &Ask,
 ) -> StoreResult<Option<Timestamp>> {
-    Ok(if Agent::is(tx, peer)? {
-        Some(tx.wall().after(wished(ask.at, ask.until).min(AGENT_LOAN)))
-    } else {
-        ask.until
-    })
+    if !Agent::is(tx, peer)? {
+        return Ok(ask.until);
+    }
+    let duration = wished(ask.at, ask.until).min(AGENT_LOAN);
+    Ok(Some(tx.wall().after(duration)))
 }
 
 /// An assistant is lent only single fields that it asked for, without a copy, and for a day at
 /// most.
 pub(crate) fn check_terms(tx: &Tx<'_>, peer: &Relationship, terms: &Terms) -> StepResult<()> {
-    let fits = terms.ask.is_some()
+    let latest_end = tx.wall().after(AGENT_LOAN_MAX);
+    let ends_in_time = terms.until.is_some_and(|until| until <= latest_end);
+    let has_only_single_fields = terms
+        .selectors
+        .iter()
+        .all(|selector| matches!(selector, Selector::Field(_)));
+    let suits_agent = terms.ask.is_some()
         && terms.mode == Mode::Reference
-        && terms
-            .until
-            .is_some_and(|until| until <= tx.wall().after(AGENT_LOAN_MAX))
-        && terms
-            .selectors
-            .iter()
-            .all(|selector| matches!(selector, Selector::Field(_)));
+        && ends_in_time
+        && has_only_single_fields;
 
-    if !fits && Agent::is(tx, peer)? {
+    if !suits_agent && Agent::is(tx, peer)? {
         return Err(Refusal::AgentTerms {
             peer: peer.petname.clone(),
         }
@@ -171,26 +177,31 @@ impl Task for List {
     type Output = Vec<(Agent, String, Timestamp)>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let mut all = Vec::new();
+        let mut agents = Vec::new();
         for agent in Agent::all(tx)? {
             let peer = Relationship::load(tx, agent.relationship)?;
-            all.push((agent, peer.petname, peer.since));
+            agents.push((agent, peer.petname, peer.since));
         }
-        all.sort_by_key(|(.., since)| *since);
-        Ok(all)
+        agents.sort_by_key(|(.., since)| *since);
+        Ok(agents)
     }
 }
 
 /// A field that an assistant may read now.
 #[derive(Debug)]
 pub struct Loan {
+    /// The field's path.
     pub field: String,
+    /// The shown id of the grant that lends it.
     pub grant: String,
+    /// What it is lent for.
     pub purpose: Purpose,
+    /// When the grant ends.
     pub until: Option<Timestamp>,
 }
 
-/// Lists an assistant's asks and loans, both newest first. It runs in the assistant's engine.
+/// Lists an assistant's asks and readable fields, both newest first. It runs in the assistant's
+/// engine.
 #[derive(Debug)]
 pub struct Borrowed;
 
@@ -203,26 +214,25 @@ impl Task for Borrowed {
         let mut grants = Grant::open_with(tx, person)?;
         asks.sort_by_key(|ask| std::cmp::Reverse(ask.at));
         grants.sort_by_key(|grant| std::cmp::Reverse(grant.not_before));
-        let loans = grants
-            .iter()
-            .filter(|grant| grant.is_active(tx.wall()))
-            .flat_map(|grant| {
-                grant
-                    .selectors
-                    .iter()
-                    .filter(|lent| lent.taken_back.is_none())
-                    .map(|lent| Loan {
-                        field: lent.selector.to_string(),
-                        grant: grant.shown.to_string(),
-                        purpose: grant.purpose.clone(),
-                        until: grant.not_after,
-                    })
-            });
 
-        Ok((
-            asks.iter().map(|ask| ask.view(PERSON)).collect(),
-            loans.collect(),
-        ))
+        let mut fields = Vec::new();
+        for grant in grants.iter().filter(|grant| grant.is_active(tx.wall())) {
+            for lent in grant
+                .selectors
+                .iter()
+                .filter(|lent| lent.taken_back.is_none())
+            {
+                fields.push(Loan {
+                    field: lent.selector.to_string(),
+                    grant: grant.shown.to_string(),
+                    purpose: grant.purpose.clone(),
+                    until: grant.not_after,
+                });
+            }
+        }
+
+        let asks = asks.iter().map(|ask| ask.view(PERSON)).collect();
+        Ok((asks, fields))
     }
 }
 
@@ -264,6 +274,8 @@ impl Task for Change {
     }
 }
 
+/// Makes `name` available for a new assistant, by renaming a removed assistant that still has it.
+/// Refuses if the name is invalid or in use, or if there are too many assistants.
 fn make_room(tx: &mut Tx<'_>, name: String) -> StepResult<()> {
     if !is_own_name(&name) {
         return Err(Refusal::BadPetname { name }.into());

@@ -13,7 +13,7 @@ pub const BUILT_IN_EN: &str = include_str!("../../agreements/built-in.v1.en.txt"
 /// The built-in agreement in French.
 pub const BUILT_IN_FR: &str = include_str!("../../agreements/built-in.v1.fr.txt");
 
-/// The built-in agreement of a loan that names recipients, in English and in French.
+/// The built-in agreement of a grant that names recipients, in English and in French.
 const WITH_RECIPIENTS: [&str; 2] = [
     include_str!("../../agreements/with-recipients.v1.en.txt"),
     include_str!("../../agreements/with-recipients.v1.fr.txt"),
@@ -38,7 +38,7 @@ pub fn built_in() -> Hash {
     hash_of([BUILT_IN_EN, BUILT_IN_FR])
 }
 
-/// The hash of the built-in agreement of a loan that names recipients.
+/// The hash of the built-in agreement of a grant that names recipients.
 #[must_use]
 pub fn with_recipients() -> Hash {
     hash_of(WITH_RECIPIENTS)

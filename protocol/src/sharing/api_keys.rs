@@ -11,8 +11,7 @@ use crate::{
         codec::Coded, id::id, limits::NAME_MAX_BYTES, purpose::Purpose, refusal::Refusal,
         time::Timestamp,
     },
-    peer::unreviewed::Unreviewed,
-    sharing::feed::Head,
+    peer::{about, unreviewed::Unreviewed},
     step::{
         shared::{self, Sort, UNREADABLE},
         store::StoreResult,
@@ -47,11 +46,17 @@ impl SecretHash {
 /// What a key may do.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Scope {
+    /// Connects customers.
     Connect,
+    /// Asks customers for fields.
     Ask,
+    /// Reads the feed.
     Feed,
+    /// Gives records to customers.
     Give,
+    /// Handles rights requests.
     Rights,
+    /// Reads the node's metrics.
     Metrics,
     /// Reads what is lent for this purpose.
     Read(Purpose),
@@ -73,7 +78,7 @@ impl Scope {
         ("metrics", Self::Metrics),
     ];
 
-    /// Its word, without the purpose.
+    /// The scope's keyword, without the purpose.
     #[must_use]
     pub fn word(&self) -> &'static str {
         Self::WORDS
@@ -96,35 +101,37 @@ impl FromStr for Scope {
     type Err = Refusal;
 
     fn from_str(text: &str) -> Result<Self, Refusal> {
-        let shown = |word: &str| word.chars().take(NAME_MAX_BYTES).collect();
-        match text.strip_prefix("read:") {
-            Some(word) => {
-                Purpose::parse(word)
-                    .map(Self::Read)
-                    .map_err(|nearest| Refusal::UnknownPurpose {
-                        word: shown(word),
-                        nearest: nearest.join(", "),
-                    })
-            }
-            None => {
-                let known = Self::WORDS.into_iter().find(|(word, _)| *word == text);
-                known
-                    .map(|(_, scope)| scope)
-                    .ok_or_else(|| Refusal::BadScope { word: shown(text) })
-            }
+        let truncated = |word: &str| word.chars().take(NAME_MAX_BYTES).collect();
+
+        if let Some(word) = text.strip_prefix("read:") {
+            let purpose = Purpose::parse(word).map_err(|nearest| Refusal::UnknownPurpose {
+                word: truncated(word),
+                nearest: nearest.join(", "),
+            })?;
+            return Ok(Self::Read(purpose));
+        }
+
+        match Self::WORDS.into_iter().find(|(word, _)| *word == text) {
+            Some((_, scope)) => Ok(scope),
+            None => Err(Refusal::BadScope {
+                word: truncated(text),
+            }),
         }
     }
 }
 
-/// One key.
+/// The stored row of an API key.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ApiKey {
+    /// Its public id.
     pub id: KeyId,
     /// Several keys may share a name, as they do while one replaces another.
     pub name: String,
+    /// What it may do, sorted and without duplicates.
     pub scopes: Vec<Scope>,
-    /// The system that keeps what this key reads.
+    /// The system that stores what this key reads.
     pub system: Option<String>,
+    /// When it expires. `None` if it never does.
     pub until: Option<Timestamp>,
     /// It may have been used for up to ten minutes after this.
     pub last_use: Option<Timestamp>,
@@ -136,19 +143,22 @@ impl ApiKey {
     /// The purposes for which it may read.
     #[must_use]
     pub fn purposes(&self) -> Vec<Purpose> {
-        let purpose = |scope: &Scope| {
-            if let Scope::Read(purpose) = scope {
-                Some(purpose.clone())
-            } else {
-                None
-            }
-        };
-        self.scopes.iter().filter_map(purpose).collect()
+        self.scopes
+            .iter()
+            .filter_map(|scope| match scope {
+                Scope::Read(purpose) => Some(purpose.clone()),
+                _ => None,
+            })
+            .collect()
     }
 
-    /// Stores it under the hash of its secret.
+    fn is_valid_at(&self, now: Timestamp) -> bool {
+        self.until.is_none_or(|until| now < until)
+    }
+
+    /// Validates the key, and stores it under the hash of its secret.
     pub(crate) fn add(mut self, tx: &mut Tx<'_>, hash: SecretHash) -> StepResult<Self> {
-        Head::of(tx)?;
+        about::require_company(tx)?;
         if !(1..=NAME_MAX_BYTES).contains(&self.name.len())
             || self.name.chars().any(char::is_control)
         {
@@ -164,7 +174,7 @@ impl ApiKey {
             }
             .into());
         }
-        if self.until.is_some_and(|until| until <= tx.wall()) {
+        if !self.is_valid_at(tx.wall()) {
             return Err(Refusal::BadEnd {}.into());
         }
 
@@ -187,16 +197,16 @@ fn rows(tx: &Tx<'_>) -> StoreResult<Vec<(Key, ApiKey)>> {
     tx.scan_all(&Key::table(Table::ApiKeys))
 }
 
-/// All keys, by name.
+/// Loads all keys, sorted by name.
 pub(crate) fn all(tx: &Tx<'_>) -> StoreResult<Vec<ApiKey>> {
-    let mut all = Vec::from_iter(rows(tx)?.into_iter().map(|(_, key)| key));
-    all.sort_by(|one, other| (&one.name, one.id).cmp(&(&other.name, other.id)));
-    Ok(all)
+    let mut keys: Vec<_> = rows(tx)?.into_iter().map(|(_, key)| key).collect();
+    keys.sort_by(|a, b| (&a.name, a.id).cmp(&(&b.name, b.id)));
+    Ok(keys)
 }
 
-fn remove(tx: &mut Tx<'_>, place: &Key) {
-    tx.delete(place);
-    SHARED.changed(tx, &shared_id(place));
+fn remove(tx: &mut Tx<'_>, row_key: &Key) {
+    tx.delete(row_key);
+    SHARED.changed(tx, &shared_id(row_key));
 }
 
 /// All shards of a company have the same keys, each with its own last use.
@@ -206,32 +216,34 @@ pub(crate) const SHARED: Sort = Sort {
     ids: |tx| {
         Ok(rows(tx)?
             .iter()
-            .map(|(place, _)| shared_id(place))
+            .map(|(row_key, _)| shared_id(row_key))
             .collect())
     },
-    read: |tx, id| {
-        let key = shared_place(id)
-            .map(|place| tx.get(&place))
-            .transpose()?
-            .flatten();
-        Ok(key.map(|key| {
-            ApiKey {
-                last_use: None,
-                ..key
-            }
-            .encode()
-        }))
-    },
+    read: read_shared,
     adopt,
 };
 
-fn shared_id(place: &Key) -> String {
-    place.as_bytes()[1..]
+/// Encodes a key for the other shards, without its last use.
+fn read_shared(tx: &Tx<'_>, id: &str) -> StoreResult<Option<Vec<u8>>> {
+    let Some(row_key) = shared_place(id) else {
+        return Ok(None);
+    };
+    let Some(mut key) = tx.get::<ApiKey>(&row_key)? else {
+        return Ok(None);
+    };
+    key.last_use = None;
+    Ok(Some(key.encode()))
+}
+
+/// The id by which shards refer to a key: the hash of its secret, in hexadecimal.
+fn shared_id(row_key: &Key) -> String {
+    row_key.as_bytes()[1..]
         .iter()
         .map(|byte| format!("{byte:02x}"))
         .collect()
 }
 
+/// The inverse of [`shared_id`].
 fn shared_place(id: &str) -> Option<Key> {
     let half = |digits| u128::from_str_radix(digits, 16).ok().map(u128::to_be_bytes);
     let (first, second) = id.split_at_checked(32)?;
@@ -242,10 +254,11 @@ fn shared_place(id: &str) -> Option<Key> {
     )
 }
 
+/// Applies another shard's version of a key. `None` means that it was removed.
 fn adopt(tx: &mut Tx<'_>, id: &str, bytes: Option<&[u8]>) -> StepResult<()> {
-    let place = shared_place(id).ok_or(UNREADABLE)?;
+    let row_key = shared_place(id).ok_or(UNREADABLE)?;
     let Some(key) = bytes.map(shared::decode::<ApiKey>).transpose()? else {
-        tx.delete(&place);
+        tx.delete(&row_key);
         return Ok(());
     };
 
@@ -256,31 +269,31 @@ fn adopt(tx: &mut Tx<'_>, id: &str, bytes: Option<&[u8]>) -> StepResult<()> {
         return Err(Refusal::NoSystem { name: name.clone() }.into());
     }
 
-    tx.put(&place, &key);
+    tx.put(&row_key, &key);
     Ok(())
 }
 
 /// Removes the keys of a system.
 pub(crate) fn remove_of(tx: &mut Tx<'_>, system: &str) -> StoreResult<()> {
-    for (place, _) in rows(tx)?
+    for (row_key, _) in rows(tx)?
         .iter()
         .filter(|(_, key)| key.system.as_deref() == Some(system))
     {
-        remove(tx, place);
+        remove(tx, row_key);
     }
     Ok(())
 }
 
-/// The systems that have a running key with this scope.
+/// The systems that have an unexpired key with this scope.
 pub(crate) fn systems_with(tx: &Tx<'_>, scope: &Scope) -> StoreResult<Vec<String>> {
     let keys = rows(tx)?.into_iter().map(|(_, key)| key);
-    let fitting = keys.filter(|key| {
-        key.scopes.contains(scope) && key.until.is_none_or(|until| tx.wall() < until)
-    });
-    Ok(fitting.filter_map(|key| key.system).collect())
+    Ok(keys
+        .filter(|key| key.scopes.contains(scope) && key.is_valid_at(tx.wall()))
+        .filter_map(|key| key.system)
+        .collect())
 }
 
-/// Lists the keys by name, with those whose time is over.
+/// Lists the keys by name, including expired ones.
 #[derive(Debug)]
 pub struct ListKeys;
 
@@ -288,12 +301,12 @@ impl Task for ListKeys {
     type Output = Vec<ApiKey>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<ApiKey>> {
-        Head::of(tx)?;
+        about::require_company(tx)?;
         Ok(all(tx)?)
     }
 }
 
-/// Removes the one key that has this name, or whose id begins so. Its output is that key.
+/// Removes the only key that has this name or id prefix, and returns it.
 #[derive(Debug)]
 pub struct RemoveKey(pub String);
 
@@ -302,19 +315,20 @@ impl Task for RemoveKey {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<ApiKey> {
-        Head::of(tx)?;
-        let mut fitting = rows(tx)?;
-        let is_id = self.0.len() > KeyId::PREFIX.len();
-        fitting
-            .retain(|(_, key)| key.name == self.0 || is_id && key.id.long().starts_with(&self.0));
-        if fitting.len() > 1 {
-            return Err(
-                Refusal::ambiguous(&self.0, fitting.iter().map(|(_, key)| key.id.long())).into(),
-            );
+        about::require_company(tx)?;
+
+        let Self(name) = self;
+        let may_be_id = name.len() > KeyId::PREFIX.len();
+        let mut matches = rows(tx)?;
+        matches
+            .retain(|(_, key)| key.name == name || (may_be_id && key.id.long().starts_with(&name)));
+        if matches.len() > 1 {
+            let ids = matches.iter().map(|(_, key)| key.id.long());
+            return Err(Refusal::ambiguous(&name, ids).into());
         }
 
-        let (place, key) = fitting.pop().ok_or(Refusal::NoKey { name: self.0 })?;
-        remove(tx, &place);
+        let (row_key, key) = matches.pop().ok_or(Refusal::NoKey { name })?;
+        remove(tx, &row_key);
         Ok(key)
     }
 }
@@ -333,22 +347,24 @@ impl Task for UseKey {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<ApiKey> {
-        let place = Key::api_key(self.0.0);
+        let Self(SecretHash(hash)) = self;
+        let row_key = Key::api_key(hash);
         let now = tx.wall();
-        let found = tx
-            .get::<ApiKey>(&place)?
-            .filter(|key| key.until.is_none_or(|until| now < until));
-        let mut key = found.ok_or(Refusal::Unauthorized {})?;
+
+        let stored = tx.get::<ApiKey>(&row_key)?;
+        let mut key = stored
+            .filter(|key| key.is_valid_at(now))
+            .ok_or(Refusal::Unauthorized {})?;
         if Unreviewed::of(tx)?.has(key.id) {
             return Err(Refusal::Unauthorized {}.into());
         }
 
-        if key
+        let was_noted_recently = key
             .last_use
-            .is_none_or(|last| !(last..last.after(USE_NOTED_EVERY)).contains(&now))
-        {
+            .is_some_and(|last| (last..last.after(USE_NOTED_EVERY)).contains(&now));
+        if !was_noted_recently {
             key.last_use = Some(now);
-            tx.put(&place, &key);
+            tx.put(&row_key, &key);
         }
         Ok(key)
     }

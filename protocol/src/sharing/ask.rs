@@ -1,4 +1,4 @@
-//! Asks: a vendor's requests to read fields for a purpose. An unanswered ask grants nothing.
+//! Asks: a company's requests to read fields for a purpose. An unanswered ask grants nothing.
 //!
 //! The states are `Open -> Granted | Partly | Declined | Withdrawn`. An ask that has ended never
 //! reopens.
@@ -42,7 +42,7 @@ use crate::{
     },
     wire::{
         body::{Answered, AskEnd, Asked},
-        extras::{AskTerms, Extras},
+        extras::{AskTerms, Clause, Extras},
         statement::{ASK, Open},
     },
 };
@@ -50,17 +50,29 @@ use crate::{
 /// One ask's row.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Ask {
+    /// The id that the asker chose.
     pub id: AskId,
+    /// The relationship in which it was made.
     pub relationship: RelationshipId,
+    /// Whether we sent or received it.
     pub direction: AskDirection,
+    /// What the asker needs.
     pub required: Vec<Selector>,
+    /// What the asker can do without.
     pub optional: Vec<Selector>,
+    /// What the fields would be used for.
     pub purpose: Purpose,
+    /// Why the asker wants them. May be empty.
     pub reason: String,
+    /// What the lender gets in return. May be empty.
     pub benefit: String,
+    /// When the grant would end. `None` if it would have no end.
     pub until: Option<Timestamp>,
+    /// How the values would be lent.
     pub mode: Mode,
+    /// When it was made.
     pub at: Timestamp,
+    /// Whether it is open, or how it ended.
     pub state: AskState,
     /// The reason given for declining or withdrawing it. Empty if there is none.
     pub end_reason: String,
@@ -85,6 +97,7 @@ impl Ask {
         self.required.iter().chain(&self.optional)
     }
 
+    /// Appends the ask to our log, and returns the entry's sequence.
     fn send(&self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<u64> {
         let extras = Extras::of(self.terms.as_ref())
             .with_some(recipients::extra(&self.recipients, self.selectors()));
@@ -120,39 +133,43 @@ impl Ask {
     /// The ask as users see it. `peer` is the peer's petname.
     #[must_use]
     pub fn view(&self, peer: &str) -> AskView {
-        let text = |text: &str| (!text.is_empty()).then(|| text.to_owned());
         let required = self
             .required
             .iter()
             .map(|selector| (selector.clone(), true));
+        let optional = self
+            .optional
+            .iter()
+            .map(|selector| (selector.clone(), false));
+
         AskView {
             recipients: self.recipients.clone(),
             ask: self.shown.to_string(),
             peer: peer.to_owned(),
             direction: self.direction,
-            selectors: required
-                .chain(
-                    self.optional
-                        .iter()
-                        .map(|selector| (selector.clone(), false)),
-                )
-                .collect(),
+            selectors: required.chain(optional).collect(),
             purpose: self.purpose.clone(),
-            reason: text(&self.reason),
-            benefit: text(&self.benefit),
+            reason: non_empty(&self.reason),
+            benefit: non_empty(&self.benefit),
             mode: self.mode,
             until: self.until,
-            terms: self
-                .terms
-                .as_ref()
-                .map(|text| sets::code_of(&text.clauses).unwrap_or_else(|| "own".to_owned())),
+            terms: self.terms.as_ref().map(|terms| terms_label(&terms.clauses)),
             at: self.at,
             state: self.state,
-            declined_because: text(&self.end_reason),
+            declined_because: non_empty(&self.end_reason),
             grant: self.grant.map(|grant| grant.to_string()),
             answers_grant: self.answers_grant.map(|grant| grant.to_string()),
         }
     }
+}
+
+fn non_empty(text: &str) -> Option<String> {
+    (!text.is_empty()).then(|| text.to_owned())
+}
+
+/// The code of the predefined set that has these clauses, or `own`.
+fn terms_label(clauses: &[Clause]) -> String {
+    sets::code_of(clauses).unwrap_or_else(|| "own".to_owned())
 }
 
 fn count_open(
@@ -194,7 +211,7 @@ pub fn ask(
     pose(tx, relationship, planned)
 }
 
-/// Checks an ask that may be sent as late as `latest`.
+/// Validates an ask that may be sent as late as `latest`, and resolves the name of its terms.
 pub(crate) fn plan(tx: &Tx<'_>, asking: Asking, latest: Timestamp) -> StepResult<PlannedAsk> {
     let Asking {
         required,
@@ -252,9 +269,9 @@ pub(crate) fn shown(planned: PlannedAsk) -> Asking {
         clauses,
     } = planned;
 
-    let [reason, benefit] =
-        [reason, benefit].map(|text| Some(text).filter(|text| !text.is_empty()));
-    let terms = clauses.map(|clauses| sets::code_of(&clauses).unwrap_or_else(|| "own".to_owned()));
+    let reason = non_empty(&reason);
+    let benefit = non_empty(&benefit);
+    let terms = clauses.as_deref().map(terms_label);
     Asking {
         required,
         optional,
@@ -268,6 +285,7 @@ pub(crate) fn shown(planned: PlannedAsk) -> Asking {
     }
 }
 
+/// The earlier of `until` and the time at which `lasts` has passed.
 fn end_of(until: Option<Timestamp>, lasts: Option<Duration>, now: Timestamp) -> Option<Timestamp> {
     until
         .into_iter()
@@ -294,11 +312,11 @@ pub(crate) fn welcome(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
     match tx.attempt(|tx| pose(tx, peer, planned)) {
         // Failing here would block the peer's log.
         Ok(_) | Err(StepError::Refused(_)) => Ok(()),
-        Err(stop) => Err(stop),
+        Err(error) => Err(error),
     }
 }
 
-/// Sends a checked ask to one peer.
+/// Sends a validated ask to one peer. Returns the ask and the sequence of its log entry.
 pub(crate) fn pose(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
@@ -320,10 +338,10 @@ pub(crate) fn pose(
     }
 
     let id = AskId::random(tx.rng);
-    let ours = recipients::ours(tx, planned.purpose.as_str())?;
+    let our_recipients = recipients::ours(tx, planned.purpose.as_str())?;
     let mut ask = Ask {
         recipients: recipients::of_selectors(
-            &ours,
+            &our_recipients,
             planned.required.iter().chain(&planned.optional),
         ),
         id,
@@ -360,8 +378,8 @@ fn tell(tx: &mut Tx<'_>, relationship: &Relationship, ask: &Ask, event: &'static
 }
 
 /// Finds an open incoming ask by a prefix of its id.
-pub(crate) fn open_to_us(tx: &Tx<'_>, beginning: &str) -> StepResult<Ask> {
-    let ask = Ask::named(tx, beginning)?;
+pub(crate) fn open_to_us(tx: &Tx<'_>, id_prefix: &str) -> StepResult<Ask> {
+    let ask = Ask::named(tx, id_prefix)?;
     if ask.direction != AskDirection::In {
         return Err(Refusal::OwnAsk {
             id: ask.shown.to_string(),
@@ -372,8 +390,8 @@ pub(crate) fn open_to_us(tx: &Tx<'_>, beginning: &str) -> StepResult<Ask> {
 }
 
 /// Finds an open outgoing ask by a prefix of its id.
-pub(crate) fn open_of_ours(tx: &Tx<'_>, beginning: &str) -> StepResult<Ask> {
-    let ask = Ask::named(tx, beginning)?;
+pub(crate) fn open_of_ours(tx: &Tx<'_>, id_prefix: &str) -> StepResult<Ask> {
+    let ask = Ask::named(tx, id_prefix)?;
     if ask.direction != AskDirection::Out {
         return Err(Refusal::NotOwnAsk {
             id: ask.shown.to_string(),
@@ -408,16 +426,13 @@ pub fn end(
     ask.state = ended(end);
     reason.clone_into(&mut ask.end_reason);
     ask.save(tx);
-    log::append(
-        tx,
-        relationship,
-        &Answered {
-            ask: ask.id,
-            end,
-            reason,
-        },
-        None,
-    )
+
+    let body = Answered {
+        ask: ask.id,
+        end,
+        reason,
+    };
+    log::append(tx, relationship, &body, None)
 }
 
 fn ended(end: AskEnd) -> AskState {
@@ -441,19 +456,21 @@ pub(crate) fn answered_by(
         return Ok(());
     }
 
-    let mut lent = Vec::from_iter(grant.selectors.iter().map(|lent| lent.selector.clone()));
+    let mut lent: Vec<_> = grant
+        .selectors
+        .iter()
+        .map(|lent| lent.selector.clone())
+        .collect();
     match ask.state {
         AskState::Open => ask.grant = Some(grant.shown),
+        // Computed answers come in a second grant, which adds to the first.
         AskState::Partly if ask.answers_grant.is_none() && Mode::usual_for(&lent) == Mode::Once => {
             let first = Grant::open_with(tx, relationship.id)?
                 .into_iter()
-                .find(|one| Some(one.shown) == ask.grant);
-            lent.extend(
-                first
-                    .into_iter()
-                    .flat_map(|first| first.selectors)
-                    .map(|lent| lent.selector),
-            );
+                .find(|open| Some(open.shown) == ask.grant);
+            if let Some(first) = first {
+                lent.extend(first.selectors.into_iter().map(|lent| lent.selector));
+            }
             ask.answers_grant = Some(grant.shown);
         }
         _ => return Ok(()),
@@ -544,26 +561,20 @@ impl EntryHandler for Asked {
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
-        // A linked device may ask to take back, and never to lend.
-        Ok(
-            (!tx.has(&Key::device(peer.id))? && Ask::find(tx, peer.id, self.ask)?.is_none())
-                .then_some(()),
-        )
+        // A linked device may request revocations, but never grants.
+        let is_allowed =
+            !tx.has(&Key::device(peer.id))? && Ask::find(tx, peer.id, self.ask)?.is_none();
+        Ok(is_allowed.then_some(()))
     }
 
     fn apply(
-        said: &Authorized<Self>,
+        entry: &Authorized<Self>,
         (): (),
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        let mut asked = said.body().required.iter().chain(&said.body().optional);
-        let is_never_lent = |selector: &Selector| {
-            selector.kind().is_reserved()
-                || selector.names_one_companys_record()
-                || ComputedAnswer::named_by(selector) == Err(Refusal::AnswersByName {})
-        };
-        if said.body().mode == Mode::Give || asked.any(is_never_lent) {
+        let mut asked = entry.body().required.iter().chain(&entry.body().optional);
+        if entry.body().mode == Mode::Give || asked.any(is_never_lent) {
             return Ok(());
         }
 
@@ -572,15 +583,18 @@ impl EntryHandler for Asked {
             return Ok(());
         }
 
-        let body = said.body().clone();
-        // The question about an assistant shows no recipients, so it can have none.
-        let named = if peer.their_profile.kind == NodeKind::Agent {
+        let body = entry.body().clone();
+        // The prompt for an assistant's ask shows no recipients, so it can have none.
+        let listed_recipients = if peer.their_profile.kind == NodeKind::Agent {
             None
         } else {
-            said.extras().get()
+            entry.extras().get()
         };
         let mut ask = Ask {
-            recipients: recipients::heard(named, body.required.iter().chain(&body.optional)),
+            recipients: recipients::heard(
+                listed_recipients,
+                body.required.iter().chain(&body.optional),
+            ),
             id: body.ask,
             shown: body.ask,
             relationship: peer.id,
@@ -592,30 +606,24 @@ impl EntryHandler for Asked {
             benefit: body.benefit,
             until: body.until,
             mode: body.mode,
-            at: said.at(),
+            at: entry.at(),
             state: AskState::Open,
             end_reason: String::new(),
             grant: None,
             answers_grant: None,
-            terms: said.extras().get(),
+            terms: entry.extras().get(),
         };
 
-        // An older program asks for an answer as for any field. The person is shown the mode in
-        // which it would leave.
+        // An older release asks for a computed answer as for any field. The person is shown the
+        // mode in which it would really be lent.
         if Mode::usual_for(ask.selectors()) == Mode::Once
             && peer.their_profile.kind != NodeKind::Agent
         {
             ask.mode = Mode::Once;
         }
 
-        let terms_bytes = ask
-            .terms
-            .as_ref()
-            .map_or(0, |terms| Extras::of(Some(terms)).behind(Vec::new()).len());
-        let weight =
-            budget::weight(ask.selectors(), &[&ask.reason, &ask.benefit]) + terms_bytes as u64;
         if Budget::Asks
-            .charge(tx, peer, weight + recipients::weight(&ask.recipients))?
+            .charge(tx, peer, budget_weight(&ask))?
             .is_none()
         {
             return Ok(());
@@ -635,24 +643,43 @@ impl EntryHandler for Asked {
     }
 }
 
+/// Whether a selector names something that nobody may ask for.
+fn is_never_lent(selector: &Selector) -> bool {
+    selector.kind().is_reserved()
+        || selector.names_one_companys_record()
+        || ComputedAnswer::named_by(selector) == Err(Refusal::AnswersByName {})
+}
+
+/// The bytes that storing a received ask costs its sender's budget.
+fn budget_weight(ask: &Ask) -> u64 {
+    let terms_bytes = match &ask.terms {
+        Some(terms) => Extras::of(Some(terms)).behind(Vec::new()).len(),
+        None => 0,
+    };
+    budget::weight(ask.selectors(), &[&ask.reason, &ask.benefit])
+        + terms_bytes as u64
+        + recipients::weight(&ask.recipients)
+}
+
 impl EntryHandler for Answered {
     type Row = Ask;
     const LINES: Lines = &[("log-declined", &["ask"]), ("log-withdrawn", &["ask"])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Ask>> {
+        // The peer can only decline our asks, and only withdraw its own.
         let ask = Ask::find(tx, peer.id, self.ask)?;
         Ok(ask.filter(|ask| !ask.is_over() && ask.is_ours() == (self.end == AskEnd::Declined)))
     }
 
     fn apply(
-        said: &Authorized<Self>,
+        entry: &Authorized<Self>,
         mut ask: Ask,
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        ask.state = ended(said.body().end);
-        said.body().reason.clone_into(&mut ask.end_reason);
+        ask.state = ended(entry.body().end);
+        entry.body().reason.clone_into(&mut ask.end_reason);
         ask.save(tx);
         let event = if ask.state == AskState::Declined {
             "declined"
@@ -667,11 +694,10 @@ impl EntryHandler for Answered {
         let shown = names
             .case::<Ask>(self.ask)?
             .map_or(self.ask, |ask| ask.shown);
-        Ok(LogLine::new(if self.end == AskEnd::Declined {
-            "log-declined"
-        } else {
-            "log-withdrawn"
-        })
-        .fact("ask", shown))
+        let line = match self.end {
+            AskEnd::Declined => LogLine::new("log-declined"),
+            AskEnd::Withdrawn => LogLine::new("log-withdrawn"),
+        };
+        Ok(line.fact("ask", shown))
     }
 }

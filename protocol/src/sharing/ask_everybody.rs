@@ -1,8 +1,8 @@
-//! A company asks all its customers for the same things, in a job that goes on after a restart.
+//! Sends the same ask to all customers of a company, in a job that survives a restart.
 //!
-//! Each customer gets an ordinary ask. Whoever has nothing new to answer is passed over, so asking
-//! again reaches only those who joined, said no or took something back since. The last round stays
-//! stored with its counts.
+//! Each customer gets an ordinary ask. Those who have nothing new to answer are skipped, so asking
+//! again reaches only those who have joined, declined or revoked something since. The last round
+//! stays stored with its counts.
 
 use serde::{Deserialize, Serialize};
 
@@ -16,7 +16,7 @@ use crate::{
         recipients,
     },
     step::{
-        command::{Asking, Mode, PeerState},
+        command::{Asking, Mode, PeerState, Recipient},
         job::Job,
         store::StoreResult,
         table::{Key, Table},
@@ -36,8 +36,10 @@ const STEP_MAX_BYTES: usize = 128 << 10;
 /// not counted.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Recipients {
+    /// They get the ask.
     pub asked: u64,
-    /// They lend it all for this purpose, apart from optional things that they chose to leave out.
+    /// They already lend all of it for this purpose, apart from optional fields that they chose to
+    /// leave out.
     pub lending: u64,
     /// An open ask for this purpose has all that they don't lend.
     pub waiting: u64,
@@ -49,19 +51,26 @@ pub struct Recipients {
 /// How far a round has come.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Stage {
+    /// Customers are still being asked.
     Running,
+    /// All customers have been considered.
     Done,
     /// It ended early, because the disk was full.
     Stopped,
 }
 
-/// One time that everybody was asked.
+/// One run of the job that asks all customers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Round {
+    /// The ask that each customer gets.
     pub question: PlannedAsk,
+    /// When the round began.
     pub began: Timestamp,
+    /// How far it has come.
     pub stage: Stage,
+    /// The counts so far.
     pub tally: Recipients,
+    /// The last customer that was considered.
     after: Option<RelationshipId>,
 }
 
@@ -76,82 +85,117 @@ fn plan(tx: &Tx<'_>, asking: Asking) -> StepResult<PlannedAsk> {
     ask::plan(tx, asking, tx.wall())
 }
 
-/// Whether this peer is to be asked. A customer who is not is counted here.
+/// Whether a customer is asked, or why not.
+enum Eligibility {
+    Eligible,
+    NotCustomer,
+    AlreadyLending,
+    AlreadyAsked,
+    Unable,
+}
+
+/// Returns whether this peer is to be asked. A customer who is skipped is counted in `tally`.
 fn is_for(
     question: &PlannedAsk,
     tx: &Tx<'_>,
     peer: &Relationship,
     tally: &mut Recipients,
 ) -> StoreResult<bool> {
+    match eligibility(question, tx, peer)? {
+        Eligibility::Eligible => return Ok(true),
+        Eligibility::NotCustomer => {}
+        Eligibility::AlreadyLending => tally.lending += 1,
+        Eligibility::AlreadyAsked => tally.waiting += 1,
+        Eligibility::Unable => tally.unable += 1,
+    }
+    Ok(false)
+}
+
+fn eligibility(
+    question: &PlannedAsk,
+    tx: &Tx<'_>,
+    peer: &Relationship,
+) -> StoreResult<Eligibility> {
     if matches!(peer.state, PeerState::Pending | PeerState::Closed) || Agent::is(tx, peer)? {
-        return Ok(false);
+        return Ok(Eligibility::NotCustomer);
     }
 
-    // A loan or an ask that lacks one of our recipients does not count, since only a new yes can
-    // allow it.
-    let named = recipients::ours(tx, question.purpose.as_str())?;
-    let mut needed = question.required.clone();
-    let mut welcome = question.optional.clone();
-    for loan in Grant::open_with(tx, peer.id)? {
-        if loan.is_ours()
-            || loan.mode == Mode::Give
-            || loan.purpose != question.purpose
-            || !loan.is_active(tx.wall())
+    // A grant or an ask that lacks one of our recipients does not count, since that recipient needs
+    // new consent.
+    let our_recipients = recipients::ours(tx, question.purpose.as_str())?;
+    let mut missing = selectors_not_lent(question, tx, peer, &our_recipients)?;
+    if missing.is_empty() {
+        return Ok(Eligibility::AlreadyLending);
+    }
+
+    for ask in Ask::open_with(tx, peer.id)? {
+        if ask.is_ours() && ask.purpose == question.purpose {
+            let is_asked = |selector: &Selector| {
+                ask.selectors().any(|asked| asked == selector)
+                    && recipients::are_among(&our_recipients, &ask.recipients, selector)
+            };
+            missing.retain(|selector| !is_asked(selector));
+        }
+    }
+
+    if missing.is_empty() {
+        Ok(Eligibility::AlreadyAsked)
+    } else if peer.state != PeerState::Paired || peer.is_contested_there() {
+        Ok(Eligibility::Unable)
+    } else {
+        Ok(Eligibility::Eligible)
+    }
+}
+
+/// The selectors of `question` that the peer does not lend, without the optional ones that it has
+/// already left out.
+fn selectors_not_lent(
+    question: &PlannedAsk,
+    tx: &Tx<'_>,
+    peer: &Relationship,
+    our_recipients: &[Recipient],
+) -> StoreResult<Vec<Selector>> {
+    let mut required = question.required.clone();
+    let mut optional = question.optional.clone();
+
+    for grant in Grant::open_with(tx, peer.id)? {
+        if grant.is_ours()
+            || grant.mode == Mode::Give
+            || grant.purpose != question.purpose
+            || !grant.is_active(tx.wall())
         {
             continue;
         }
 
-        let lent = |one: &Selector| loan.selectors.iter().find(|lent| lent.selector == *one);
-        let is_lent = |one: &Selector| {
-            lent(one).is_some_and(|lent| lent.taken_back.is_none())
-                && recipients::are_among(&named, &loan.recipients, one)
+        let is_lent = |selector: &Selector| {
+            let lent = grant
+                .selectors
+                .iter()
+                .find(|lent| lent.selector == *selector);
+            lent.is_some_and(|lent| lent.taken_back.is_none())
+                && recipients::are_among(our_recipients, &grant.recipients, selector)
         };
-        let answered = loan
-            .ask
-            .map(|ask| Ask::find(tx, peer.id, ask))
-            .transpose()?
-            .flatten();
-        let was_offered = |one: &Selector| {
-            answered
-                .as_ref()
-                .is_some_and(|ask| ask.optional.contains(one))
-        };
-        needed.retain(|one| !is_lent(one));
-        welcome.retain(|one| !is_lent(one) && !was_offered(one));
-    }
+        required.retain(|selector| !is_lent(selector));
+        optional.retain(|selector| !is_lent(selector));
 
-    let mut missing = [needed, welcome].concat();
-    if missing.is_empty() {
-        tally.lending += 1;
-        return Ok(false);
+        if let Some(id) = grant.ask
+            && let Some(answered) = Ask::find(tx, peer.id, id)?
+        {
+            optional.retain(|selector| !answered.optional.contains(selector));
+        }
     }
-
-    for open in Ask::open_with(tx, peer.id)?
-        .iter()
-        .filter(|ask| ask.is_ours() && ask.purpose == question.purpose)
-    {
-        missing.retain(|one| {
-            open.selectors().all(|asked| asked != one)
-                || !recipients::are_among(&named, &open.recipients, one)
-        });
-    }
-
-    if missing.is_empty() {
-        tally.waiting += 1;
-    } else if peer.state != PeerState::Paired || peer.is_contested_there() {
-        tally.unable += 1;
-    } else {
-        return Ok(true);
-    }
-    Ok(false)
+    Ok([required, optional].concat())
 }
 
 /// Counts what a round would do with one page of customers, and writes nothing. The output is the
 /// tally with that page added, and the cursor of the next one.
 #[derive(Clone, Debug)]
 pub struct Count {
+    /// What would be asked.
     pub question: Asking,
+    /// The counts of the earlier pages.
     pub tally: Recipients,
+    /// The cursor that the previous page returned. `None` for the first.
     pub after: Option<RelationshipId>,
 }
 
@@ -171,10 +215,8 @@ impl Task for Count {
             }
         }
 
-        Ok((
-            self.tally,
-            page.get(COUNTED_AT_ONCE - 1).map(|last| last.id),
-        ))
+        let next_cursor = page.get(COUNTED_AT_ONCE - 1).map(|last| last.id);
+        Ok((self.tally, next_cursor))
     }
 }
 
@@ -232,21 +274,13 @@ pub(crate) fn step(tx: &mut Tx<'_>) -> StepResult<bool> {
         page.iter().map(|peer| peer.id),
     )?;
     for peer in &page {
-        if !is_for(&round.question, tx, peer, &mut round.tally)? {
-            // It was counted, unless it is no customer.
-        } else if round.question.until.is_some_and(|until| until <= tx.wall()) {
-            // The node was stopped until after the end that the ask names.
-            round.tally.unable += 1;
-        } else {
-            match tx.attempt(|tx| ask::pose(tx, peer, round.question.clone())) {
-                Ok(_) => round.tally.asked += 1,
-                Err(StepError::Refused(_)) => round.tally.unable += 1,
-                Err(fault) => return Err(fault),
-            }
+        if is_for(&round.question, tx, peer, &mut round.tally)? {
+            ask_and_count(tx, peer, &mut round)?;
         }
 
         round.after = Some(peer.id);
-        if tx.written().1 > STEP_MAX_BYTES {
+        let (_, written_bytes) = tx.written();
+        if written_bytes > STEP_MAX_BYTES {
             break;
         }
     }
@@ -259,16 +293,26 @@ pub(crate) fn step(tx: &mut Tx<'_>) -> StepResult<bool> {
     Ok(round.stage == Stage::Running)
 }
 
-/// Ends the round where it stands, so that asks don't use up the room that is kept for revocations.
+fn ask_and_count(tx: &mut Tx<'_>, peer: &Relationship, round: &mut Round) -> StepResult<()> {
+    // The end that the ask names may have passed while the node was stopped.
+    if round.question.until.is_some_and(|until| until <= tx.wall()) {
+        round.tally.unable += 1;
+        return Ok(());
+    }
+
+    match tx.attempt(|tx| ask::pose(tx, peer, round.question.clone())) {
+        Ok(_) => round.tally.asked += 1,
+        Err(StepError::Refused(_)) => round.tally.unable += 1,
+        Err(fault) => return Err(fault),
+    }
+    Ok(())
+}
+
+/// Ends the round early, so that asks don't use up the disk space that is reserved for revocations.
 pub(crate) fn stop(tx: &mut Tx<'_>) -> StepResult<()> {
-    if let Some(round) = Last.run(tx)? {
-        tx.put(
-            &key(),
-            &Round {
-                stage: Stage::Stopped,
-                ..round
-            },
-        );
+    if let Some(mut round) = Last.run(tx)? {
+        round.stage = Stage::Stopped;
+        tx.put(&key(), &round);
     }
     Ok(())
 }

@@ -1,13 +1,13 @@
-//! Records who read, downloaded, answered or changed what for a company. It is never sent to a
-//! peer.
+//! The audit trail: who read, downloaded, answered or changed what for a company. It is never sent
+//! to a peer.
 //!
-//! A step only notes its deeds, and the engine passes them to [`Audit::keep`] at its end. An
-//! employee's deeds are written in that step, as are all downloads and answers. The reads of
-//! programs must cost no commit, so they collect in memory for as long as the counts of uses do.
+//! A step only notes its actions, and the engine passes them to [`Audit::keep`] at its end. An
+//! employee's actions are written in that step, as are all downloads and answers. The reads of
+//! programs must cost no commit, so they are buffered in memory for as long as usage counts are.
 //!
 //! There is one row for each customer and actor, so nobody can push out another's lines. A full row
-//! joins two old lines rather than dropping one. An index lists the lines by their time, for all
-//! and for each name.
+//! merges two old lines rather than dropping one. An index lists the lines by their time, for all
+//! actors and for each name.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -33,12 +33,12 @@ use crate::{
     },
 };
 
-/// How long a line is kept after its first deed.
+/// How long a line is retained after its first action.
 const KEPT_FOR: Duration = Duration::from_secs(366 * 86_400);
-/// Deeds of one sort within this time share a line.
+/// Actions of one kind within this time share a line.
 const JOINED_WITHIN: Duration = Duration::from_secs(3_600);
-/// Lines of one customer and actor. It is more than there are deeds, so a full row has two lines to
-/// join.
+/// The most lines of one customer and actor. There are fewer kinds of actions, so a full row always
+/// has two lines to merge.
 const LINES_MAX: usize = 32;
 /// Paths of one line, which is twice a name with an address.
 const PATHS_MAX: usize = 12;
@@ -61,10 +61,11 @@ struct Row {
 impl Coded for Row {}
 
 impl Row {
+    /// Adds a line, or merges it into a recent one about the same action and purpose.
     fn add(&mut self, mut new: Line) {
         let is_alike = |line: &&mut Line| {
             let is_recent = (line.from..line.from.after(JOINED_WITHIN)).contains(&new.from);
-            // Each invoice is named, for as long as the row has room.
+            // Each invoice is named, until the line is full.
             let has_room = new.deed != Deed::Gave || line.paths.len() < PATHS_MAX;
             is_recent && has_room && line.deed == new.deed && line.purpose == new.purpose
         };
@@ -74,6 +75,7 @@ impl Row {
             None => {}
         }
 
+        // The index identifies a line by its start, so that must be unique.
         while self.lines.iter().any(|line| line.from == new.from) {
             new.from = new.from.after(Duration::from_millis(1));
         }
@@ -81,21 +83,26 @@ impl Row {
         new.to = new.to.max(new.from);
         self.lines.push(new);
         if self.lines.len() > LINES_MAX {
-            let first = |later: usize| {
-                self.lines[..later]
-                    .iter()
-                    .position(|line| line.deed == self.lines[later].deed)
-            };
-            if let Some((first, later)) =
-                (1..self.lines.len()).find_map(|later| Some((first(later)?, later)))
+            self.merge_oldest_pair();
+        }
+    }
+
+    /// Merges the first line that repeats an action into the earlier line with that action.
+    fn merge_oldest_pair(&mut self) {
+        for later in 1..self.lines.len() {
+            let deed = self.lines[later].deed;
+            if let Some(earlier) = self.lines[..later]
+                .iter()
+                .position(|line| line.deed == deed)
             {
-                let later = self.lines.remove(later);
-                join(&mut self.lines[first], later);
+                let removed = self.lines.remove(later);
+                join(&mut self.lines[earlier], removed);
+                return;
             }
         }
     }
 
-    /// Changes the row of a customer and an actor, and brings the index in line with it.
+    /// Changes the row of a customer and an actor, and updates the index to match.
     fn change(tx: &mut Tx<'_>, key: &Key, change: impl FnOnce(&mut Self)) -> StoreResult<()> {
         let mut row: Self = tx.get(key)?.unwrap_or_default();
         let before = row.lines.clone();
@@ -108,13 +115,11 @@ impl Row {
         let lacks = |lines: &[Line], line: &Line| lines.iter().all(|other| other.from != line.from);
         for part in parts {
             for line in before.iter().filter(|line| lacks(&row.lines, line)) {
-                tx.delete(&Key::audit_order(part).and(&place(line.from, key)));
+                tx.delete(&Key::audit_order(part).and(&index_suffix(line.from, key)));
             }
             for line in row.lines.iter().filter(|line| lacks(&before, line)) {
-                tx.put_raw(
-                    &Key::audit_order(part).and(&place(line.from, key)),
-                    Vec::new(),
-                );
+                let index_key = Key::audit_order(part).and(&index_suffix(line.from, key));
+                tx.put_raw(&index_key, Vec::new());
             }
         }
 
@@ -127,6 +132,7 @@ impl Row {
     }
 }
 
+/// Extends `line` by a later one. The purpose is retained only if both have the same.
 fn join(line: &mut Line, later: Line) {
     line.to = line.to.max(later.to);
     line.count = line.count.saturating_add(later.count);
@@ -143,16 +149,18 @@ fn name_tag(tx: &Tx<'_>, name: &str) -> [u8; 16] {
     tx.actor_tag(&name.to_lowercase())
 }
 
-/// A line's place in the index: its time, so that the newest is first, and then its row.
-fn place(from: Timestamp, row: &Key) -> Vec<u8> {
+/// The end of a line's key in the index: its inverted time, so that the newest is first, and then
+/// its row's key.
+fn index_suffix(from: Timestamp, row: &Key) -> Vec<u8> {
     [&(!from.as_millis()).to_be_bytes(), &row.as_bytes()[1..]].concat()
 }
 
+/// The key of the row to which a key of the index points.
 fn row_at(index: &Key) -> Key {
     Key::audit_of(index.sixteen(24).into()).and(&index.last_id())
 }
 
-/// Notes a deed of whoever gave this step's command. It does nothing in other steps, or on a
+/// Notes an action of whoever gave this step's command. It does nothing in other steps, or on a
 /// person's node.
 pub(crate) fn note<P: ToString>(
     tx: &mut Tx<'_>,
@@ -180,7 +188,7 @@ pub(crate) fn note<P: ToString>(
     }
 }
 
-/// The same for a deed that names no paths.
+/// Like [`note`], for an action without a purpose or paths.
 pub(crate) fn note_deed(tx: &mut Tx<'_>, person: RelationshipId, deed: Deed) {
     note::<String>(tx, person, deed, None, []);
 }
@@ -193,7 +201,7 @@ pub(crate) fn erase(tx: &mut Tx<'_>, person: RelationshipId) -> StoreResult<()> 
         .try_for_each(|key| Row::change(tx, key, |row| row.lines.clear()))
 }
 
-/// The lines that wait in memory.
+/// The lines that are buffered in memory.
 #[derive(Debug, Default)]
 pub(crate) struct Audit {
     waiting: BTreeMap<(RelationshipId, [u8; 16]), Row>,
@@ -201,8 +209,8 @@ pub(crate) struct Audit {
 }
 
 impl Audit {
-    /// Takes what a step has noted. On a full disk all of it waits, so that the step itself needs
-    /// no room.
+    /// Takes over the lines that a step has noted, and writes them if they are urgent. On a full
+    /// disk they stay buffered, so that the step itself needs no space.
     pub(crate) fn keep(&mut self, tx: &mut Tx<'_>, is_disk_full: bool) -> StoreResult<()> {
         let noted = std::mem::take(&mut tx.audit);
         for erased in noted.erased {
@@ -232,7 +240,7 @@ impl Audit {
         }
 
         self.since.get_or_insert(tx.now.running);
-        if is_urgent && !is_disk_full || self.waiting.len() >= WAITING_MAX {
+        if (is_urgent && !is_disk_full) || self.waiting.len() >= WAITING_MAX {
             self.write(tx)
         } else {
             Ok(())
@@ -251,15 +259,7 @@ impl Audit {
         }
 
         let waiting = std::mem::take(&mut self.waiting);
-        let oldest = tx.wall().before(KEPT_FOR);
-        let all = Key::audit_order(EVERYBODY);
-        let most = SWEPT_AT_ONCE + waiting.len();
-        let after = all.clone().and(&(!oldest.as_millis()).to_be_bytes());
-        for (index, _) in tx.scan_raw(&all, Some(&after), most)? {
-            Row::change(tx, &row_at(&index), |row| {
-                row.lines.retain(|line| line.from > oldest)
-            })?;
-        }
+        remove_expired(tx, SWEPT_AT_ONCE + waiting.len())?;
 
         tx.prefetch([Table::Audit], waiting.keys().map(|(person, _)| *person))?;
         for ((person, actor), new) in waiting {
@@ -272,6 +272,19 @@ impl Audit {
     }
 }
 
+/// Removes the lines that are too old from the rows of up to `limit` of them.
+fn remove_expired(tx: &mut Tx<'_>, limit: usize) -> StoreResult<()> {
+    let cutoff = tx.wall().before(KEPT_FOR);
+    let prefix = Key::audit_order(EVERYBODY);
+    let after = prefix.clone().and(&(!cutoff.as_millis()).to_be_bytes());
+    for (index_key, _) in tx.scan_raw(&prefix, Some(&after), limit)? {
+        Row::change(tx, &row_at(&index_key), |row| {
+            row.lines.retain(|line| line.from > cutoff)
+        })?;
+    }
+    Ok(())
+}
+
 /// Lists the stored lines, newest first. `by` is the name of a login or a key, in any capitals.
 pub(crate) fn list(
     tx: &Tx<'_>,
@@ -280,71 +293,110 @@ pub(crate) fn list(
     page: &Page,
 ) -> StepResult<Listing<LineView>> {
     about::require_company(tx)?;
-    let after = page
-        .after
-        .as_deref()
-        .map(bytes_of)
-        .transpose()?
-        .unwrap_or_default();
-    let part = by.map_or(EVERYBODY, |name| name_tag(tx, name));
-    let mut found = Vec::new();
+    let after = match &page.after {
+        Some(cursor) => bytes_of(cursor)?,
+        None => Vec::new(),
+    };
+    let actor_tag = by.map(|name| name_tag(tx, name));
+    let limit = page.limit.saturating_add(1);
 
-    if let Some(customer) = customer {
-        for (key, row) in
-            tx.scan_all::<Row>(&Key::audit_of(Relationship::named(tx, customer)?.id))?
-        {
-            if by.is_none() || name_tag(tx, row.actor.listed_name()) == part {
-                found.extend(
-                    row.lines
-                        .into_iter()
-                        .map(|line| (key.clone(), row.actor.clone(), line)),
-                );
-            }
+    let mut lines = match customer {
+        Some(customer) => {
+            let customer = Relationship::named(tx, customer)?.id;
+            lines_about(tx, customer, actor_tag, &after)?
         }
+        None => lines_from_index(tx, actor_tag.unwrap_or(EVERYBODY), &after, limit)?,
+    };
+    lines.retain(|stored| stored.line.from > tx.wall().before(KEPT_FOR));
 
-        found.retain(|(key, _, line)| place(line.from, key) > after);
-        found.sort_by_cached_key(|(key, _, line)| place(line.from, key));
-    } else {
-        let index = Key::audit_order(part);
-        for (at, _) in tx.scan_raw(
-            &index,
-            Some(&index.clone().and(&after)),
-            page.limit.saturating_add(1),
-        )? {
-            let key = row_at(&at);
-            let from = Timestamp::from_millis(!at.number(16));
-            let Row { actor, lines } = tx.get(&key)?.unwrap_or_default();
-            found.extend(
-                lines
-                    .into_iter()
-                    .find(|line| line.from == from)
-                    .map(|line| (key, actor, line)),
-            );
-        }
-    }
-
-    found.retain(|(.., line)| line.from > tx.wall().before(KEPT_FOR));
     let mut views = Vec::new();
-    for (key, actor, line) in found.into_iter().take(page.limit.saturating_add(1)) {
-        let person = RelationshipId::from_bytes(key.sixteen(0));
-        let name = Relationship::find(tx, person)?
-            .map(|peer| peer.petname)
-            .unwrap_or_default();
-        let cursor = place(line.from, &key)
-            .iter()
-            .map(|byte| format!("{byte:02x}"))
-            .collect();
-        views.push(LineView {
-            cursor,
-            actor,
-            customer: (person != NOBODY).then_some((person, name)),
-            line,
-        });
+    for stored in lines.into_iter().take(limit) {
+        views.push(stored.into_view(tx)?);
     }
     Ok(page.cut(views.into_iter(), |view| view.cursor.clone()))
 }
 
-/// The place in the index that a cursor stands for.
+/// A line with the key and the actor of its row.
+struct StoredLine {
+    row_key: Key,
+    actor: Actor,
+    line: Line,
+}
+
+impl StoredLine {
+    fn position(&self) -> Vec<u8> {
+        index_suffix(self.line.from, &self.row_key)
+    }
+
+    fn into_view(self, tx: &Tx<'_>) -> StoreResult<LineView> {
+        let person = self.row_key.relationship_id();
+        let name = Relationship::find(tx, person)?
+            .map(|peer| peer.petname)
+            .unwrap_or_default();
+        Ok(LineView {
+            cursor: self
+                .position()
+                .iter()
+                .map(|byte| format!("{byte:02x}"))
+                .collect(),
+            actor: self.actor,
+            customer: (person != NOBODY).then_some((person, name)),
+            line: self.line,
+        })
+    }
+}
+
+/// Loads the lines about one customer that follow the position `after`, newest first.
+fn lines_about(
+    tx: &Tx<'_>,
+    customer: RelationshipId,
+    actor_tag: Option<[u8; 16]>,
+    after: &[u8],
+) -> StoreResult<Vec<StoredLine>> {
+    let mut lines = Vec::new();
+    for (row_key, row) in tx.scan_all::<Row>(&Key::audit_of(customer))? {
+        if actor_tag.is_some_and(|tag| tag != name_tag(tx, row.actor.listed_name())) {
+            continue;
+        }
+        for line in row.lines {
+            lines.push(StoredLine {
+                row_key: row_key.clone(),
+                actor: row.actor.clone(),
+                line,
+            });
+        }
+    }
+
+    lines.retain(|stored| stored.position().as_slice() > after);
+    lines.sort_by_cached_key(StoredLine::position);
+    Ok(lines)
+}
+
+/// Loads up to `limit` lines that follow the position `after` in one part of the index.
+fn lines_from_index(
+    tx: &Tx<'_>,
+    part: [u8; 16],
+    after: &[u8],
+    limit: usize,
+) -> StoreResult<Vec<StoredLine>> {
+    let prefix = Key::audit_order(part);
+    let mut lines = Vec::new();
+    for (index_key, _) in tx.scan_raw(&prefix, Some(&prefix.clone().and(after)), limit)? {
+        let row_key = row_at(&index_key);
+        let from = Timestamp::from_millis(!index_key.number(16));
+        let row: Row = tx.get(&row_key)?.unwrap_or_default();
+        if let Some(line) = row.lines.into_iter().find(|line| line.from == from) {
+            lines.push(StoredLine {
+                row_key,
+                actor: row.actor,
+                line,
+            });
+        }
+    }
+    Ok(lines)
+}
+
+/// Decodes a hexadecimal cursor into a position in the index.
 fn bytes_of(cursor: &str) -> Result<Vec<u8>, Refusal> {
     const BYTES: usize = 8 + 16 + 16;
     let byte = |at: usize| u8::from_str_radix(cursor.get(2 * at..2 * at + 2)?, 16).ok();
@@ -387,7 +439,9 @@ impl Task for Viewed {
 /// attempt that was refused.
 #[derive(Debug)]
 pub struct Attempted {
+    /// The name of the operation.
     pub operation: String,
+    /// Whether it was refused, and so changed nothing.
     pub was_refused: bool,
 }
 

@@ -1,9 +1,9 @@
-//! Remembers for a day which calls of a company's programs have changed something, so that none
-//! does so twice.
+//! Idempotency for the calls of a company's programs: remembers for a day which calls have changed
+//! something, so that none does so twice.
 //!
-//! A call's row is written in the very step that makes its change, so no crash parts the two. Its
-//! answer is added in a later step. A row holds no part of the request, and the gateway takes
-//! whatever is personal out of the answer.
+//! A call's row is written in the same step as its change, so a crash cannot separate the two. Its
+//! answer is added in a later step. A row holds no part of the request, and the gateway removes
+//! personal data from the answer.
 
 use std::time::Duration;
 
@@ -22,10 +22,10 @@ use crate::{
 
 /// How long a call is remembered.
 const KEPT_FOR: Duration = Duration::from_secs(86_400);
-/// The room for one key's calls on one shard. It holds half a million, and no key can use up
-/// another's.
+/// The storage quota for one key's calls on one shard. It holds half a million calls, and no key
+/// can use up another's.
 const KEY_MAX_BYTES: u64 = 256 << 20;
-/// What a call takes without its answer, with its place in the order.
+/// The size of a call without its answer, including its key in the expiry index.
 const ROW_BYTES: u64 = 256;
 /// Calls that one step forgets. Each takes up to three writes.
 const SWEPT_AT_ONCE: usize = 256;
@@ -60,10 +60,10 @@ impl Coded for Taken {}
 
 impl Taken {
     fn change(tx: &mut Tx<'_>, key: [u8; 16], change: impl FnOnce(u64) -> u64) -> StoreResult<()> {
-        let place = Key::calls_taken(key);
-        match change(tx.get::<Self>(&place)?.unwrap_or_default().0) {
-            0 => tx.delete(&place),
-            bytes => tx.put(&place, &Self(bytes)),
+        let row_key = Key::calls_taken(key);
+        match change(tx.get::<Self>(&row_key)?.unwrap_or_default().0) {
+            0 => tx.delete(&row_key),
+            bytes => tx.put(&row_key, &Self(bytes)),
         }
         Ok(())
     }
@@ -84,7 +84,7 @@ impl Row {
 }
 
 impl Claim {
-    /// Its row, which is written first if there is none.
+    /// Loads the call's row, or writes a new one if it is missing or has expired.
     fn stored(&self, tx: &mut Tx<'_>) -> StepResult<Row> {
         match tx.get::<Row>(&Key::call(self.id))? {
             Some(row) if tx.wall() < row.until => return Ok(row),
@@ -119,14 +119,16 @@ impl Rider for Claim {
 pub enum Found {
     /// It has changed nothing so far.
     New,
-    /// The same, but its key has no room for another.
+    /// It is new, but its key has used up its quota.
     Full,
     /// Another request had this name.
     Other,
     /// It was carried out when the feed ended at `feed`. The answer is absent if a crash or a
     /// failure came before it.
     Done {
+        /// The end of the feed at that time.
         feed: Cursor,
+        /// The stored answer.
         answer: Option<String>,
     },
 }
@@ -139,19 +141,25 @@ impl Task for Find {
     type Output = Found;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Found> {
-        Ok(
-            match tx
-                .get::<Row>(&Key::call(self.0.id))?
-                .filter(|row| tx.wall() < row.until)
-            {
-                Some(row) if row.request != self.0.request => Found::Other,
-                Some(Row { feed, answer, .. }) => Found::Done { feed, answer },
-                None => match tx.get::<Taken>(&Key::calls_taken(self.0.key))? {
-                    Some(Taken(KEY_MAX_BYTES..)) => Found::Full,
-                    _ => Found::New,
-                },
-            },
-        )
+        let Self(claim) = self;
+        if let Some(row) = tx.get::<Row>(&Key::call(claim.id))?
+            && tx.wall() < row.until
+        {
+            if row.request != claim.request {
+                return Ok(Found::Other);
+            }
+            return Ok(Found::Done {
+                feed: row.feed,
+                answer: row.answer,
+            });
+        }
+
+        let Taken(used_bytes) = tx.get(&Key::calls_taken(claim.key))?.unwrap_or_default();
+        if used_bytes >= KEY_MAX_BYTES {
+            Ok(Found::Full)
+        } else {
+            Ok(Found::New)
+        }
     }
 }
 
@@ -164,19 +172,14 @@ impl Task for KeepAnswer {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<String> {
         let Self(claim, answer) = self;
-        let row = claim.stored(tx)?;
+        let mut row = claim.stored(tx)?;
         if let Some(first) = row.answer {
             return Ok(first);
         }
 
         Taken::change(tx, claim.key, |bytes| bytes + answer.len() as u64)?;
-        tx.put(
-            &Key::call(claim.id),
-            &Row {
-                answer: Some(answer.clone()),
-                ..row
-            },
-        );
+        row.answer = Some(answer.clone());
+        tx.put(&Key::call(claim.id), &row);
         Ok(answer)
     }
 }
@@ -189,9 +192,10 @@ impl Task for HasChanged {
     type Output = bool;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<bool> {
-        let listed = tx.get::<Listed>(&Key::listed(self.0))?;
-        Ok(!Head::of(tx)?.knows(self.1)
-            || listed.is_none_or(|listed| listed.position > self.1.position))
+        let Self(person, cursor) = self;
+        let listed = tx.get::<Listed>(&Key::listed(person))?;
+        Ok(!Head::of(tx)?.knows(cursor)
+            || listed.is_none_or(|listed| listed.position > cursor.position))
     }
 }
 
@@ -205,7 +209,7 @@ impl Task for Sweep {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<bool> {
         let mut ends = tx.scan_raw(&Key::table(Table::CallEnds), None, SWEPT_AT_ONCE)?;
-        ends.retain(|(end, _)| end.number(1) <= tx.wall().as_millis());
+        ends.retain(|(end, _)| end.deadline_at() <= tx.wall());
         tx.prefetch([Table::Calls], ends.iter().map(|(end, _)| end.last_id()))?;
         for (end, _) in &ends {
             tx.delete(end);

@@ -45,14 +45,14 @@ pub fn padding(record: Option<Pseudonym>) -> Padding {
 /// Exact times would let two holders match their customers.
 pub(crate) fn seal_cell(
     key: &SecretKey,
-    place: &CellPlace<'_>,
+    binding: &CellPlace<'_>,
     present: Present,
     lent_at: Timestamp,
     tx: &mut Tx<'_>,
 ) -> Vec<u8> {
     const DAY_S: u64 = 86_400;
     // The time of a record's id is that of its oldest field, which might not be lent.
-    let written_s = if place.selector.field().is_id() {
+    let written_s = if binding.selector.field().is_id() {
         0
     } else {
         present.at.as_millis() / 1_000
@@ -63,14 +63,14 @@ pub(crate) fn seal_cell(
         value: present.value,
     };
     let plain = allod_crypto::Zeroizing::new(content.encode());
-    let key = record_key(key, place.record);
+    let key = record_key(key, binding.record);
 
     seal(
         &key,
         Domain::Cell,
-        &place.aad(),
+        &binding.aad(),
         &plain,
-        padding(place.record),
+        padding(binding.record),
         tx.rng,
     )
 }
@@ -86,6 +86,7 @@ pub(crate) struct HeldCell<'a> {
 impl<'a> HeldCell<'a> {
     const HEAD_BYTES: usize = 20;
 
+    /// Its stored form.
     pub(crate) fn encode(&self) -> Vec<u8> {
         let mut bytes = Vec::with_capacity(Self::HEAD_BYTES + self.sealed.len());
         bytes.extend(self.version.to_be_bytes());
@@ -95,11 +96,12 @@ impl<'a> HeldCell<'a> {
         bytes
     }
 
-    /// Orders the cells of one place: by epoch, then by version.
+    /// Orders the cells of one field: by epoch, then by version.
     pub(crate) fn age(&self) -> (u32, u64) {
         (self.epoch, self.version)
     }
 
+    /// Parses its stored form. The value stays sealed.
     pub(crate) fn read(stored: &'a [u8]) -> StoreResult<Self> {
         let damaged = || StoreFault::damaged("a cell cannot be read");
         let (head, sealed) = stored
@@ -120,19 +122,22 @@ impl<'a> HeldCell<'a> {
     }
 }
 
+/// Decrypts and validates a cell. `None` if it was not sealed for this key and binding, or is
+/// malformed.
 pub(crate) fn open_cell(
     field_key: &SecretKey,
-    place: &CellPlace<'_>,
+    binding: &CellPlace<'_>,
     sealed: &[u8],
 ) -> Option<CellContent> {
     opened_cell(
-        &record_key(field_key, place.record),
-        place.record,
-        &place.aad(),
+        &record_key(field_key, binding.record),
+        binding.record,
+        &binding.aad(),
         sealed,
     )
 }
 
+/// Like [`open_cell`], with the record's key and the associated data already derived.
 pub(crate) fn opened_cell(
     key: &SecretKey,
     record: Option<Pseudonym>,
@@ -142,6 +147,7 @@ pub(crate) fn opened_cell(
     content_of(&open(key, Domain::Cell, aad, sealed, padding(record)).ok()?)
 }
 
+/// Decodes a decrypted cell, and validates its value.
 pub(crate) fn content_of(plain: &[u8]) -> Option<CellContent> {
     let CellContent { at_s, value } = CellContent::decode(plain).ok()?;
     Some(CellContent {

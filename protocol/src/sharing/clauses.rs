@@ -1,5 +1,4 @@
-//! Clauses of terms: the predefined ("ready") ones, free-text ones, and the comparison of two
-//! texts.
+//! Clauses of terms: the predefined ones, free-text ones, and the comparison of two texts.
 //!
 //! The sentences are here and not in the message catalogues because they are signed. Changing one
 //! letter makes a different clause.
@@ -23,8 +22,11 @@ pub type Text = AskTerms;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, EnumString, IntoStaticStr)]
 #[strum(serialize_all = "snake_case")]
 pub enum KeptBy {
+    /// The program enforces it.
     Software,
+    /// The person can check whether it is honoured.
     Check,
+    /// It rests on the company's promise alone.
     Promise,
 }
 
@@ -43,13 +45,14 @@ pub struct Ready {
     pub word: &'static str,
     /// A set has at most one clause on each topic.
     pub topic: &'static str,
+    /// What enforces it.
     pub kept_by: KeptBy,
     machine: &'static str,
     en: &'static str,
     fr: &'static str,
 }
 
-/// All ready clauses, in the order that they have in every set.
+/// All predefined clauses, in the order that they have in every set.
 pub const READY: &[Ready] = &[
     Ready {
         word: "purpose-only",
@@ -63,34 +66,39 @@ pub const READY: &[Ready] = &[
         word: "analytics",
         topic: "use",
         kept_by: KeptBy::Check,
-        machine: "dpv:hasPermission [ dpv:hasPurpose dpv:RequestedServiceProvision, dpv:ServiceUsageAnalytics ]",
+        machine: "dpv:hasPermission [ dpv:hasPurpose dpv:RequestedServiceProvision, \
+                  dpv:ServiceUsageAnalytics ]",
         en: "Use it only for what I lent it for, and to measure your own service.",
-        fr: "Utilisez mes informations seulement pour l’usage convenu et pour mesurer votre propre service.",
+        fr: "Utilisez mes informations seulement pour l’usage convenu et pour mesurer votre \
+             propre service.",
     },
     Ready {
         word: "profiling",
         topic: "use",
         kept_by: KeptBy::Check,
-        machine: "dpv:hasPermission [ dpv:hasPurpose dpv:RequestedServiceProvision, dpv:ServiceUsageAnalytics; \
-         dpv:hasProcessing dpv:Tracking, dpv:Profiling ]",
-        en: "Use it for what I lent it for. You may also measure your service, follow me on your own pages and \
-         build a profile of me.",
-        fr: "Utilisez mes informations pour l’usage convenu. Vous pouvez aussi mesurer votre service, me suivre sur \
-         vos propres pages et établir mon profil.",
+        machine: "dpv:hasPermission [ dpv:hasPurpose dpv:RequestedServiceProvision, \
+                  dpv:ServiceUsageAnalytics; dpv:hasProcessing dpv:Tracking, dpv:Profiling ]",
+        en: "Use it for what I lent it for. You may also measure your service, follow me on your \
+             own pages and build a profile of me.",
+        fr: "Utilisez mes informations pour l’usage convenu. Vous pouvez aussi mesurer votre \
+             service, me suivre sur vos propres pages et établir mon profil.",
     },
     Ready {
         word: "ads",
         topic: "use",
         kept_by: KeptBy::Check,
-        machine: "dpv:hasPermission [ dpv:hasPurpose dpv:RequestedServiceProvision, dpv:DirectMarketing ]",
+        machine: "dpv:hasPermission [ dpv:hasPurpose dpv:RequestedServiceProvision, \
+                  dpv:DirectMarketing ]",
         en: "Use it for what I lent it for. You may also send me your own ads.",
-        fr: "Utilisez mes informations pour l’usage convenu. Vous pouvez aussi m’envoyer votre propre publicité.",
+        fr: "Utilisez mes informations pour l’usage convenu. Vous pouvez aussi m’envoyer votre \
+             propre publicité.",
     },
     Ready {
         word: "no-sharing",
         topic: "sharing",
         kept_by: KeptBy::Check,
-        machine: "dpv:hasProhibition [ dpv:hasProcessing dpv:Share; dpv:hasRecipient dpv:ThirdParty ]",
+        machine: "dpv:hasProhibition [ dpv:hasProcessing dpv:Share; dpv:hasRecipient \
+                  dpv:ThirdParty ]",
         en: "Don’t pass it on.",
         fr: "Ne les transmettez à personne.",
     },
@@ -98,7 +106,8 @@ pub const READY: &[Ready] = &[
         word: "helpers-only",
         topic: "sharing",
         kept_by: KeptBy::Check,
-        machine: "dpv:hasPermission [ dpv:hasProcessing dpv:Share; dpv:hasRecipient dpv:DataProcessor ]",
+        machine: "dpv:hasPermission [ dpv:hasProcessing dpv:Share; dpv:hasRecipient \
+                  dpv:DataProcessor ]",
         en: "Pass it on only to those who do this work for you, such as your carrier.",
         fr: "Ne les transmettez qu’à ceux qui font ce travail pour vous, comme votre transporteur.",
     },
@@ -146,7 +155,8 @@ pub const READY: &[Ready] = &[
         word: "drop-after-90-days",
         topic: "unused",
         kept_by: KeptBy::Check,
-        machine: "dpv:hasObligation [ dpv:hasStorageCondition dpv:StorageDeletion; dpv:hasDuration \"P90D\" ]",
+        machine: "dpv:hasObligation [ dpv:hasStorageCondition dpv:StorageDeletion; \
+                  dpv:hasDuration \"P90D\" ]",
         en: "Drop your copy 90 days after you used it last.",
         fr: "Supprimez votre copie 90 jours après sa dernière utilisation.",
     },
@@ -178,21 +188,22 @@ pub const READY: &[Ready] = &[
         word: "eu-only",
         topic: "place",
         kept_by: KeptBy::Check,
-        machine: "dpv:hasObligation [ dpv:hasStorageCondition dpv:StorageLocation; dpv:hasLocation loc:EU ]",
+        machine: "dpv:hasObligation [ dpv:hasStorageCondition dpv:StorageLocation; \
+                  dpv:hasLocation loc:EU ]",
         en: "Keep it in the European Union.",
         fr: "Gardez-les dans l’Union européenne.",
     },
 ];
 
 impl Ready {
-    /// The clause that people call by this word.
+    /// Finds the clause with this keyword.
     #[must_use]
     pub fn named(word: &str) -> Option<&'static Self> {
         READY.iter().find(|ready| ready.word == word)
     }
 
-    /// Finds the ready clause that equals this one exactly. The sentences must match as well as the
-    /// machine line.
+    /// Finds the predefined clause that equals this one exactly. The sentences must match as well
+    /// as the machine line.
     #[must_use]
     pub fn of(clause: &Clause) -> Option<&'static Self> {
         READY
@@ -222,9 +233,9 @@ fn in_both(en: &str, fr: &str) -> Vec<(String, String)> {
     ]
 }
 
-/// Parses a ready clause's keyword, a sentence, or `WORD=SENTENCE` for a sentence that replaces a
-/// ready clause. A sentence may be `ENGLISH | FRENCH`. A single unknown word is rejected as a
-/// typing mistake.
+/// Parses a predefined clause's keyword, a sentence, or `WORD=SENTENCE` for a sentence that
+/// replaces a predefined clause. A sentence may be `ENGLISH | FRENCH`. A single unknown word is
+/// rejected as a typing mistake.
 fn parse(typed: &str) -> Option<Clause> {
     if let Some(ready) = Ready::named(typed) {
         return Some(ready.clause());
@@ -241,28 +252,30 @@ fn parse(typed: &str) -> Option<Clause> {
         Some((en, fr)) => in_both(en, fr),
         None => vec![("und".to_owned(), words.to_owned())],
     };
-    (words.contains(' ') && !typed.contains(char::is_control))
-        .then_some(Clause { machine, sentences })
+    if !words.contains(' ') || typed.contains(char::is_control) {
+        return None;
+    }
+    Some(Clause { machine, sentences })
 }
 
 /// The index in [`READY`] of the clause that a machine line is or replaces.
-fn place(machine: &str) -> Option<usize> {
+fn predefined_index(machine: &str) -> Option<usize> {
     READY
         .iter()
         .position(|ready| machine == ready.machine || machine == ready.replacement())
 }
 
-/// The topic of a machine line. `None` unless the line is or replaces that of a ready clause.
+/// The topic of a machine line. `None` unless the line is or replaces that of a predefined clause.
 #[must_use]
 pub fn topic(machine: &str) -> Option<&'static str> {
-    place(machine).map(|place| READY[place].topic)
+    predefined_index(machine).map(|index| READY[index].topic)
 }
 
 /// Whether two texts have the same clauses, in any order.
 #[must_use]
-pub(crate) fn are_same(one: &[Clause], other: &[Clause]) -> bool {
-    one.iter().all(|clause| other.contains(clause))
-        && other.iter().all(|clause| one.contains(clause))
+pub(crate) fn are_same(left: &[Clause], right: &[Clause]) -> bool {
+    left.iter().all(|clause| right.contains(clause))
+        && right.iter().all(|clause| left.contains(clause))
 }
 
 /// Lists the clauses that only one text has, as pairs of (person's, company's). Two clauses on the
@@ -278,16 +291,19 @@ pub fn difference<'c>(
         .collect();
     let mut pairs = Vec::new();
     for dropped in persons.iter().filter(|clause| !companys.contains(clause)) {
-        let instead = added.iter().position(|clause| {
-            topic(&dropped.machine).is_some() && topic(&clause.machine) == topic(&dropped.machine)
-        });
-        pairs.push((Some(dropped), instead.map(|place| added.remove(place))));
+        let dropped_topic = topic(&dropped.machine);
+        let same_topic = added
+            .iter()
+            .position(|clause| dropped_topic.is_some() && topic(&clause.machine) == dropped_topic);
+        pairs.push((Some(dropped), same_topic.map(|index| added.remove(index))));
     }
 
     pairs.extend(added.into_iter().map(|clause| (None, Some(clause))));
     pairs
 }
 
+/// Encodes a text as it is hashed: the salt, then the clauses, with a 32-bit length before each
+/// list and string.
 pub(crate) fn text_bytes(text: &Text) -> Vec<u8> {
     let count = |count: usize| {
         u32::try_from(count)
@@ -295,6 +311,7 @@ pub(crate) fn text_bytes(text: &Text) -> Vec<u8> {
             .to_le_bytes()
     };
     let string = |string: &str| [&count(string.len()), string.as_bytes()].concat();
+
     let mut bytes = [&text.salt[..], &count(text.clauses.len())].concat();
     for clause in &text.clauses {
         bytes.extend(string(&clause.machine));
@@ -306,6 +323,7 @@ pub(crate) fn text_bytes(text: &Text) -> Vec<u8> {
     bytes
 }
 
+/// Whether a text is small enough to be sent and signed.
 pub(crate) fn fits(text: &Text) -> bool {
     text.is_within_limits() && text_bytes(text).len() <= TEXT_MAX_BYTES
 }

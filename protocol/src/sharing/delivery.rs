@@ -4,7 +4,7 @@
 //! A change marks the field as due for each grant that follows it. Cells are cut only while the
 //! peer is connected, from the newest versions, and a follow grant has one `Cells` entry in flight
 //! at a time. A peer that is away for a year therefore costs one mark per field. For a kept message
-//! they are cut without these two rules, while it has room.
+//! they are cut without these two rules, until the message is full.
 //!
 //! A `once` grant is cut immediately, even if its peer is offline, because it lends the versions of
 //! that moment. Those versions are recorded, so that a cell that is cut again holds the same value.
@@ -64,6 +64,14 @@ struct DueRow {
     gone: Option<u64>,
 }
 
+impl DueRow {
+    /// Marks a record as due under the selector at `index` of a grant.
+    fn put(self, tx: &mut Tx<'_>, grant: GrantId, index: u16) {
+        let key = Key::due(grant, index, tx.record_tag(&self.record));
+        tx.put(&key, &self);
+    }
+}
+
 impl Coded for DueRow {}
 
 /// The range of our log entries that were cut for a `once` grant.
@@ -82,16 +90,17 @@ struct OnceVersionsRow(Vec<((u16, Option<Pseudonym>), u64)>);
 
 impl Coded for OnceVersionsRow {}
 
+/// Our own version of each cell, by its selector's index and its record's pseudonym.
 type Versions = BTreeMap<(u16, Option<Pseudonym>), u64>;
 
-/// Marks everything under the selector at `place` as due, and registers the grant as a follower if
+/// Marks everything under the selector at `index` as due, and registers the grant as a follower if
 /// its mode follows changes.
-pub(crate) fn due_from_the_start(tx: &mut Tx<'_>, grant: &mut Grant, place: u16) {
-    let selector = grant.selector(place).clone();
+pub(crate) fn due_from_the_start(tx: &mut Tx<'_>, grant: &mut Grant, index: u16) {
+    let selector = grant.selector(index).clone();
     if grant.mode.follows() {
         let follower = FollowerRow {
             relationship: grant.relationship,
-            selector: place,
+            selector: index,
             not_after: grant.not_after,
         };
         tx.put(
@@ -102,36 +111,31 @@ pub(crate) fn due_from_the_start(tx: &mut Tx<'_>, grant: &mut Grant, place: u16)
 
     match selector {
         Selector::Field(path) => {
-            let tag = tx.record_tag(&path.record);
-            tx.put(
-                &Key::due(grant.id, place, tag),
-                &DueRow {
-                    record: path.record,
-                    gone: None,
-                },
-            );
+            let mark = DueRow {
+                record: path.record,
+                gone: None,
+            };
+            mark.put(tx, grant.id, index);
         }
-        Selector::Column { .. } => grant.backfill.push((place, None)),
+        Selector::Column { .. } => grant.backfill.push((index, None)),
     }
 }
 
+/// Marks a cell as due again, after the payload that carried it was dropped.
 pub(crate) fn due_again(tx: &mut Tx<'_>, grant: &mut Grant, cell: &CellRef) -> StoreResult<()> {
     let selector = &grant.selectors[usize::from(cell.selector)].selector;
     match selector {
         Selector::Field(path) => {
             let record = path.record.clone();
             let gone = cell.gone.then_some(cell.version);
-            tx.put(
-                &Key::due(grant.id, cell.selector, tx.record_tag(&record)),
-                &DueRow { record, gone },
-            );
+            DueRow { record, gone }.put(tx, grant.id, cell.selector);
         }
         // Finding a record from its pseudonym is costly, so the whole column is resent. The peer
         // keeps the cells that it has.
         Selector::Column { .. } => match grant
             .backfill
             .iter_mut()
-            .find(|(place, _)| *place == cell.selector)
+            .find(|(index, _)| *index == cell.selector)
         {
             Some((_, reached)) => *reached = None,
             None => grant.backfill.push((cell.selector, None)),
@@ -144,84 +148,101 @@ pub(crate) fn due_again(tx: &mut Tx<'_>, grant: &mut Grant, cell: &CellRef) -> S
 /// mode, to the `concerned` peers.
 ///
 /// The other cells of those payloads become due again. A peer may already have received a payload,
-/// so it is also told that the fields are gone. Returns the grants that have something to send,
+/// so it is also notified that the fields are gone. Returns the grants that have something to send,
 /// each with its peer.
 pub(crate) fn withdraw_removed(
     tx: &mut Tx<'_>,
     grants: &mut [Grant],
     record: &RecordPath,
     removed: &[Removed],
-    concerned: impl Fn(RelationshipId, &Selector) -> bool,
+    is_concerned: impl Fn(RelationshipId, &Selector) -> bool,
 ) -> StoreResult<BTreeSet<(RelationshipId, GrantId)>> {
     let mut withdrawn = BTreeSet::new();
     for grant in grants {
         let peer = grant.relationship;
-        let version = |lent: &Lent| {
-            let covered = removed.iter().find(|one| lent.selector.covers(&one.path))?;
-            concerned(peer, &lent.selector).then_some(covered.version)
+        let removed_version = |lent: &Lent| {
+            let covered = removed
+                .iter()
+                .find(|field| lent.selector.covers(&field.path))?;
+            is_concerned(peer, &lent.selector).then_some(covered.version)
         };
-        let versions: Vec<Option<u64>> = grant.selectors.iter().map(version).collect();
-        if grant.unacknowledged.is_empty() || versions.iter().all(Option::is_none) {
+        let removed_versions: Vec<Option<u64>> =
+            grant.selectors.iter().map(removed_version).collect();
+        if grant.unacknowledged.is_empty() || removed_versions.iter().all(Option::is_none) {
             continue;
         }
 
-        let relationship = Relationship::load(tx, grant.relationship)?;
-        let pseudonym = relationship.pseudonym(record);
-        let version_of = |place: u16, record: Option<Pseudonym>| {
-            if record.is_some_and(|record| record != pseudonym) {
-                return None;
-            }
-            versions.get(usize::from(place)).copied().flatten()
-        };
-        let log = log::own(tx, &relationship)?.log;
-
-        for sequence in grant.unacknowledged.clone() {
-            let Some(wire) = log::kept(tx, &relationship, log, sequence)? else {
-                continue;
-            };
-
-            let cells = match (wire.read::<Cells>(), wire.read::<Served>()) {
-                (Some(cells), _) => cells.cells,
-                (_, Some(served)) if version_of(served.selector, served.record).is_some() => {
-                    Vec::new()
-                }
-                _ => continue,
-            };
-            let holds =
-                |cell: &CellRef| !cell.gone && version_of(cell.selector, cell.record).is_some();
-            if !cells.is_empty() && !cells.iter().any(holds) {
-                continue;
-            }
-
-            log::drop_payload(tx, relationship.id.scope(log), sequence);
-            tx.delete(&Key::flight(log, sequence));
-            grant.unacknowledged.retain(|other| *other != sequence);
-
-            // References to removed fields are in the entry itself, so they are still sent.
-            for cell in cells.iter().filter(|cell| !cell.gone) {
-                match version_of(cell.selector, cell.record) {
-                    None => due_again(tx, grant, cell)?,
-                    Some(version) => {
-                        let due = Key::due(grant.id, cell.selector, tx.record_tag(record));
-                        tx.put(
-                            &due,
-                            &DueRow {
-                                record: record.clone(),
-                                gone: Some(version),
-                            },
-                        );
-                    }
-                }
-            }
-
-            if !cells.is_empty() {
-                tx.touch(relationship.id);
-                withdrawn.insert((relationship.id, grant.id));
-            }
+        if drop_payloads_with(tx, grant, record, &removed_versions)? {
+            withdrawn.insert((peer, grant.id));
         }
         grant.save(tx);
     }
     Ok(withdrawn)
+}
+
+/// Drops the unacknowledged payloads of one grant that hold a removed field of `record`.
+/// `removed_versions` has the field's last version for each affected selector. Returns whether any
+/// cells were withdrawn.
+fn drop_payloads_with(
+    tx: &mut Tx<'_>,
+    grant: &mut Grant,
+    record: &RecordPath,
+    removed_versions: &[Option<u64>],
+) -> StoreResult<bool> {
+    let relationship = Relationship::load(tx, grant.relationship)?;
+    let pseudonym = relationship.pseudonym(record);
+    let removed_version = |index: u16, record: Option<Pseudonym>| {
+        if record.is_some_and(|record| record != pseudonym) {
+            return None;
+        }
+        removed_versions.get(usize::from(index)).copied().flatten()
+    };
+    let holds_removed =
+        |cell: &CellRef| !cell.gone && removed_version(cell.selector, cell.record).is_some();
+
+    let log = log::own(tx, &relationship)?.log;
+    let mut has_withdrawn = false;
+    for sequence in grant.unacknowledged.clone() {
+        let Some(wire) = log::kept(tx, &relationship, log, sequence)? else {
+            continue;
+        };
+
+        let cells = match (wire.read::<Cells>(), wire.read::<Served>()) {
+            (Some(cells), _) => cells.cells,
+            // The answer to a live read is dropped, and nothing is resent.
+            (_, Some(served)) if removed_version(served.selector, served.record).is_some() => {
+                Vec::new()
+            }
+            _ => continue,
+        };
+        if !cells.is_empty() && !cells.iter().any(holds_removed) {
+            continue;
+        }
+
+        log::drop_payload(tx, relationship.id.scope(log), sequence);
+        tx.delete(&Key::flight(log, sequence));
+        grant.unacknowledged.retain(|other| *other != sequence);
+
+        // References to removed fields are in the entry itself, so they are still sent.
+        for cell in cells.iter().filter(|cell| !cell.gone) {
+            match removed_version(cell.selector, cell.record) {
+                None => due_again(tx, grant, cell)?,
+                Some(version) => {
+                    let removal = DueRow {
+                        record: record.clone(),
+                        gone: Some(version),
+                    };
+                    removal.put(tx, grant.id, cell.selector);
+                }
+            }
+        }
+
+        if !cells.is_empty() {
+            tx.touch(relationship.id);
+            has_withdrawn = true;
+        }
+    }
+    Ok(has_withdrawn)
 }
 
 /// Whether a grant has anything to deliver.
@@ -233,8 +254,8 @@ pub fn is_due(tx: &Tx<'_>, grant: &Grant) -> StoreResult<bool> {
 pub(crate) fn due_to(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<Grant>> {
     let mut due = Vec::new();
     for grant in Grant::open_with(tx, peer)? {
-        let follows = grant.direction == Direction::Given && grant.mode != Mode::Reference;
-        if follows && grant.ended.is_none() && is_due(tx, &grant)? {
+        let sends_cells = grant.direction == Direction::Given && grant.mode != Mode::Reference;
+        if sends_cells && grant.ended.is_none() && is_due(tx, &grant)? {
             due.push(grant);
         }
     }
@@ -281,19 +302,19 @@ pub(crate) fn cut_once(
 /// The versions that a `once` grant lent. Grants from earlier releases have no such rows, but their
 /// entries name our own versions.
 fn lent_once(tx: &Tx<'_>, relationship: &Relationship, grant: &Grant) -> StoreResult<Versions> {
-    let noted = tx.scan_all::<OnceVersionsRow>(&Key::once_versions_of(grant.id))?;
-    if !noted.is_empty() {
-        return Ok(noted.into_iter().flat_map(|(_, row)| row.0).collect());
+    let recorded = tx.scan_all::<OnceVersionsRow>(&Key::once_versions_of(grant.id))?;
+    if !recorded.is_empty() {
+        return Ok(recorded.into_iter().flat_map(|(_, row)| row.0).collect());
     }
 
-    let places = match tx.get::<LentOnceRow>(&Key::lent_once(grant.id))? {
+    let ranges = match tx.get::<LentOnceRow>(&Key::lent_once(grant.id))? {
         Some(row) => vec![(row.log, row.first..row.next)],
         None => [relationship.my_log, log::own(tx, relationship)?.log]
             .map(|log| (log, 1..u64::MAX))
             .to_vec(),
     };
     let mut versions = Versions::new();
-    for (log, sequences) in places {
+    for (log, sequences) in ranges {
         for sequence in sequences {
             let Some(wire) = log::kept(tx, relationship, log, sequence)? else {
                 break;
@@ -341,19 +362,21 @@ pub(crate) fn cut_ahead(
     cut_versions(tx, relationship, grant, versions)
 }
 
+/// Seals what is due into one `Cells` entry, and returns its sequence. If `versions` is set, those
+/// are sealed instead of the current values.
 fn cut_versions(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     grant: &mut Grant,
     versions: Option<Versions>,
 ) -> StepResult<Option<u64>> {
-    let may_go =
+    let may_deliver =
         relationship.gets_values() && grant.is_active(tx.wall()) && grant.mode != Mode::Reference;
-    if !may_go {
+    if !may_deliver {
         return Ok(None);
     }
 
-    let mut cut = Cut {
+    let mut batch = Cut {
         refs: Vec::new(),
         payload: CellsPayload { cells: Vec::new() },
         bytes: 0,
@@ -362,42 +385,42 @@ fn cut_versions(
         versions,
         own_versions: OnceVersionsRow::default(),
     };
-    let mut names_removed = false;
+    let mut has_removals = false;
 
     for (key, row) in next_due(tx, grant)? {
-        if cut.is_full() {
+        if batch.is_full() {
             break;
         }
         tx.delete(&key);
-        names_removed |= row.gone.is_some();
-        let place = key.selector();
-        let lent = grant.still_lent(place);
+        has_removals |= row.gone.is_some();
+        let index = key.selector();
+        let lent = grant.still_lent(index);
         if lent.is_some() {
-            cut.one(tx, relationship, grant, place, &row.record, row.gone)?;
+            batch.one(tx, relationship, grant, index, &row.record, row.gone)?;
         }
     }
 
-    if names_removed {
+    if has_removals {
         // The store's old bytes of these marks name removed records.
         Job::reseal(tx, grant.id.as_bytes()[0])?;
     }
 
-    continue_columns(tx, relationship, grant, &mut cut)?;
-    if cut.refs.is_empty() {
+    continue_columns(tx, relationship, grant, &mut batch)?;
+    if batch.refs.is_empty() {
         grant.save(tx);
         return Ok(None);
     }
-    if !cut.fresh_keys.is_empty() {
-        let fresh = std::mem::take(&mut cut.fresh_keys);
+    if !batch.fresh_keys.is_empty() {
+        let fresh = std::mem::take(&mut batch.fresh_keys);
         send_keys(tx, relationship, grant, &fresh)?;
     }
 
-    grant.delivered_through = newest(&cut.refs, grant.delivered_through);
-    let has_cells = !cut.payload.cells.is_empty();
-    let payload = allod_crypto::Zeroizing::new(cut.payload.encode());
+    grant.delivered_through = newest(&batch.refs, grant.delivered_through);
+    let has_cells = !batch.payload.cells.is_empty();
+    let payload = allod_crypto::Zeroizing::new(batch.payload.encode());
     let body = Cells {
         grant: grant.id,
-        cells: cut.refs,
+        cells: batch.refs,
     };
     let sequence = log::append(
         tx,
@@ -406,8 +429,8 @@ fn cut_versions(
         has_cells.then_some(payload.as_slice()),
     )?;
     note_flight(tx, relationship, grant, sequence)?;
-    if grant.mode == Mode::Once && cut.versions.is_none() {
-        tx.put(&Key::once_versions(grant.id, sequence), &cut.own_versions);
+    if grant.mode == Mode::Once && batch.versions.is_none() {
+        tx.put(&Key::once_versions(grant.id, sequence), &batch.own_versions);
     }
 
     grant.save(tx);
@@ -435,8 +458,8 @@ fn next_due(tx: &Tx<'_>, grant: &Grant) -> StoreResult<Vec<(Key, DueRow)>> {
 }
 
 /// Deletes a page of the due marks of an ended grant. Returns whether there may be more.
-pub(crate) fn drop_marks(tx: &mut Tx<'_>, grant: GrantId, most: usize) -> StoreResult<bool> {
-    let marks = tx.scan::<DueRow>(&Key::due_of(grant), None, most)?;
+pub(crate) fn drop_marks(tx: &mut Tx<'_>, grant: GrantId, limit: usize) -> StoreResult<bool> {
+    let marks = tx.scan::<DueRow>(&Key::due_of(grant), None, limit)?;
     for (key, _) in &marks {
         tx.delete(key);
     }
@@ -444,7 +467,7 @@ pub(crate) fn drop_marks(tx: &mut Tx<'_>, grant: GrantId, most: usize) -> StoreR
         // The store's old bytes of these marks name removed records.
         Job::reseal(tx, grant.as_bytes()[0])?;
     }
-    Ok(marks.len() == most)
+    Ok(marks.len() == limit)
 }
 
 /// The highest of `known` and the versions of these cells, ignoring removed ones.
@@ -497,50 +520,51 @@ fn cells_in_flight(tx: &Tx<'_>, relationship: &Relationship, grant: &Grant) -> S
     Ok(false)
 }
 
+/// Fills the rest of a batch with records of the columns that are not yet completely delivered.
 fn continue_columns(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     grant: &mut Grant,
-    cut: &mut Cut,
+    batch: &mut Cut,
 ) -> StepResult<()> {
-    while let Some((place, cursor)) = grant.backfill.first().cloned() {
-        if cut.is_full() {
+    while let Some((index, cursor)) = grant.backfill.first().cloned() {
+        if batch.is_full() {
             break;
         }
 
-        let selector = grant.selector(place).clone();
-        let wanted = CELLS_PER_STEP - cut.refs.len();
+        let selector = grant.selector(index).clone();
+        let capacity = CELLS_PER_STEP - batch.refs.len();
         let rows = record::covered(
             tx,
             Some(relationship.id),
             selector.kind(),
             cursor.as_ref(),
-            wanted,
+            capacity,
         )?;
-        let was_last = rows.len() < wanted;
-        let mut reached = cursor;
-        let mut stopped = false;
+        let is_last_page = rows.len() < capacity;
+        let mut last_record = cursor;
+        let mut ran_out_of_capacity = false;
 
         for row in rows {
-            if cut.is_full() {
-                stopped = true;
+            if batch.is_full() {
+                ran_out_of_capacity = true;
                 break;
             }
 
             let record = row.path();
             if !gift::is_withheld(tx, grant, &selector, &record)?
                 && let Some(present) =
-                    cut.lendable(tx, relationship, (place, &selector), &record, Some(&row))?
+                    batch.lendable(tx, relationship, (index, &selector), &record, Some(&row))?
             {
-                cut.value(tx, relationship, grant, place, &record, present)?;
+                batch.value(tx, relationship, grant, index, &record, present)?;
             }
-            reached = Some(record);
+            last_record = Some(record);
         }
 
-        if was_last && !stopped {
+        if is_last_page && !ran_out_of_capacity {
             grant.backfill.remove(0);
         } else {
-            grant.backfill[0].1 = reached;
+            grant.backfill[0] = (index, last_record);
         }
     }
     Ok(())
@@ -556,13 +580,13 @@ impl Cut {
         &self,
         tx: &Tx<'_>,
         relationship: &Relationship,
-        (place, selector): (u16, &Selector),
+        (index, selector): (u16, &Selector),
         record: &RecordPath,
         row: Option<&record::RecordRow>,
     ) -> StoreResult<Option<Present>> {
         let field = selector.field();
         if let Some(versions) = &self.versions {
-            return match versions.get(&(place, pseudonym(relationship, selector, record))) {
+            return match versions.get(&(index, pseudonym(relationship, selector, record))) {
                 Some(version) => record::at_version(tx, &record.field(field.clone()), *version),
                 None => Ok(None),
             };
@@ -574,53 +598,56 @@ impl Cut {
         }
     }
 
+    /// Adds the value of a field that is marked as due, or a removal marker if the holder may no
+    /// longer have it.
     fn one(
         &mut self,
         tx: &mut Tx<'_>,
         relationship: &Relationship,
         grant: &mut Grant,
-        place: u16,
+        index: u16,
         record: &RecordPath,
-        gone: Option<u64>,
+        removed_version: Option<u64>,
     ) -> StepResult<()> {
-        let selector = grant.selector(place);
-        let is_theirs = about::audience(tx, record)?.goes_to(relationship.id, selector)
+        let selector = grant.selector(index);
+        let may_receive = about::audience(tx, record)?.goes_to(relationship.id, selector)
             && !gift::is_withheld(tx, grant, selector, record)?;
-        match self.lendable(tx, relationship, (place, selector), record, None)? {
-            Some(present) if is_theirs => {
-                self.value(tx, relationship, grant, place, record, present)
+        match self.lendable(tx, relationship, (index, selector), record, None)? {
+            Some(present) if may_receive => {
+                self.value(tx, relationship, grant, index, record, present)
             }
-            None if gone.is_none() => Ok(()),
-            // The field was removed or is now about another peer, and the borrower may hold its old
+            None if removed_version.is_none() => Ok(()),
+            // The field was removed or is now about another peer, and the holder may have its old
             // value.
-            _ => self.tombstone(tx, relationship, grant, place, record),
+            _ => self.tombstone(tx, relationship, grant, index, record),
         }
     }
 
+    /// Seals a value and adds its cell.
     fn value(
         &mut self,
         tx: &mut Tx<'_>,
         relationship: &Relationship,
         grant: &mut Grant,
-        place: u16,
+        index: u16,
         record: &RecordPath,
         present: Present,
     ) -> StepResult<()> {
-        let epoch = self.key(tx, grant, place)?;
-        let key = &self.keys[&place].1;
-        let selector = grant.selector(place);
+        let epoch = self.key(tx, grant, index)?;
+        let (_, key) = &self.keys[&index];
+        let selector = grant.selector(index);
         let pseudonym = pseudonym(relationship, selector, record);
         let version = grant.next_version();
         self.own_versions
             .0
-            .push(((place, pseudonym), present.version));
-        let place_of = grant.cell_place(relationship, place, pseudonym, (epoch, version));
-        let sealed = seal_cell(key, &place_of, present, grant.not_before, tx);
+            .push(((index, pseudonym), present.version));
+        let binding = grant.cell_place(relationship, index, pseudonym, (epoch, version));
+        let sealed = seal_cell(key, &binding, present, grant.not_before, tx);
         self.bytes += sealed.len();
         self.payload.cells.push(serde_bytes::ByteBuf::from(sealed));
 
         self.refs.push(CellRef {
-            selector: place,
+            selector: index,
             record: pseudonym,
             epoch,
             version,
@@ -636,19 +663,19 @@ impl Cut {
         tx: &mut Tx<'_>,
         relationship: &Relationship,
         grant: &mut Grant,
-        place: u16,
+        index: u16,
         record: &RecordPath,
     ) -> StepResult<()> {
         let version = grant.next_version();
-        let lent = &mut grant.selectors[usize::from(place)];
+        let lent = &mut grant.selectors[usize::from(index)];
         let epoch = lent.epoch;
         let pseudonym = pseudonym(relationship, &lent.selector, record);
         if matches!(lent.selector, Selector::Field(_)) {
-            crate::sharing::field_keys::destroy_keys(tx, grant.scoped(), &[place])?;
+            crate::sharing::field_keys::destroy_keys(tx, grant.scoped(), &[index])?;
         }
 
         self.refs.push(CellRef {
-            selector: place,
+            selector: index,
             record: pseudonym,
             epoch,
             version,
@@ -658,28 +685,28 @@ impl Cut {
     }
 
     /// Loads a selector's key, or generates a new one if it was destroyed. Returns its epoch.
-    fn key(&mut self, tx: &mut Tx<'_>, grant: &mut Grant, place: u16) -> StepResult<u32> {
-        if let Some((epoch, _)) = self.keys.get(&place) {
+    fn key(&mut self, tx: &mut Tx<'_>, grant: &mut Grant, index: u16) -> StepResult<u32> {
+        if let Some((epoch, _)) = self.keys.get(&index) {
             return Ok(*epoch);
         }
 
         let scoped = grant.scoped();
-        let lent = &mut grant.selectors[usize::from(place)];
-        let stored: Option<FieldKeyRow> = tx.get(&Key::field_key(scoped, place, lent.epoch))?;
+        let lent = &mut grant.selectors[usize::from(index)];
+        let stored: Option<FieldKeyRow> = tx.get(&Key::field_key(scoped, index, lent.epoch))?;
         let key = match stored {
             Some(row) => row.0.key(),
             None => {
                 lent.begin_epoch();
                 let key = SecretKey::random(tx.rng);
                 tx.put(
-                    &Key::field_key(scoped, place, lent.epoch),
+                    &Key::field_key(scoped, index, lent.epoch),
                     &FieldKeyRow(StoredKey::keep(&key)),
                 );
-                self.fresh_keys.push(place);
+                self.fresh_keys.push(index);
                 key
             }
         };
-        self.keys.insert(place, (lent.epoch, key));
+        self.keys.insert(index, (lent.epoch, key));
         Ok(lent.epoch)
     }
 }
@@ -707,7 +734,7 @@ pub fn arrived(
     let mut grants = BTreeSet::new();
     let log = log::own(tx, relationship)?.log;
     for (key, flight) in tx.scan_all::<FlightRow>(&Key::flights_of(log))? {
-        if key.number(16) > through {
+        if key.sequence() > through {
             break;
         }
         tx.delete(&key);
@@ -724,16 +751,16 @@ pub fn arrived(
     Ok(grants.into_iter().collect())
 }
 
-/// Counts the fields that are due under these grants, up to `most`. Each unfinished column counts
+/// Counts the fields that are due under these grants, up to `limit`. Each unfinished column counts
 /// as one more.
-pub(crate) fn count_due(tx: &Tx<'_>, grants: &[Grant], most: usize) -> StoreResult<u64> {
+pub(crate) fn count_due(tx: &Tx<'_>, grants: &[Grant], limit: usize) -> StoreResult<u64> {
     let mut count = 0;
     for grant in grants.iter().filter(|grant| grant.is_active(tx.wall())) {
-        count = most.min(count + grant.backfill.len());
-        if count == most {
+        count = limit.min(count + grant.backfill.len());
+        if count == limit {
             break;
         }
-        count += tx.count_up_to(&Key::due_of(grant.id), most - count)?;
+        count += tx.count_up_to(&Key::due_of(grant.id), limit - count)?;
     }
     Ok(u64::try_from(count).unwrap_or(u64::MAX))
 }

@@ -1,8 +1,8 @@
-//! The files into which a company downloaded its customers. Allod can't reach into them.
+//! Tracks the files into which a company downloaded its customers, since Allod cannot change them.
 //!
-//! A download is recorded before its file leaves, with everybody who is in it. It becomes due when
-//! one of them takes back or removes a value that it holds, when such a loan ends, or when one of
-//! them is erased. It stays listed until the company says that it has deleted the file.
+//! A download is recorded before its file leaves, with everybody who is in it. Its deletion becomes
+//! due when one of them revokes or removes a value that it holds, when such a grant ends, or when
+//! one of them is erased. It stays listed until the company confirms that it has deleted the file.
 
 use serde::{Deserialize, Serialize};
 
@@ -15,7 +15,8 @@ use crate::{
         refusal::Refusal,
         time::Timestamp,
     },
-    sharing::{feed::Head, grant::Grant},
+    peer::about,
+    sharing::grant::Grant,
     step::{
         store::StoreResult,
         table::{Key, Table},
@@ -33,11 +34,14 @@ const NAMED_MAX: usize = 20;
 /// Rows that one step deletes.
 const FORGOTTEN_AT_ONCE: usize = 400;
 
-/// One file.
+/// The record of one downloaded file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Download {
+    /// Its id.
     pub id: DownloadId,
+    /// The file's name, with its folders.
     pub file: String,
+    /// When it was downloaded.
     pub at: Timestamp,
     /// What its values were lent for. Without one it holds names and customer numbers, and no lent
     /// value.
@@ -54,7 +58,7 @@ struct Rows(Vec<(GrantId, u16)>);
 
 impl Coded for Rows {}
 
-/// A row whose key says it all.
+/// A row whose key holds all the information.
 #[derive(Debug, Serialize, Deserialize)]
 struct Mark;
 
@@ -75,20 +79,20 @@ impl Download {
         Ok(all)
     }
 
-    fn named(tx: &Tx<'_>, beginning: &str) -> StepResult<Self> {
-        let is_named = beginning.len() > DownloadId::PREFIX.len();
-        let mut fitting = Self::all(tx)?;
-        fitting.retain(|download| is_named && download.id.long().starts_with(beginning));
-        match fitting.len() {
+    fn named(tx: &Tx<'_>, id_prefix: &str) -> StepResult<Self> {
+        let is_long_enough = id_prefix.len() > DownloadId::PREFIX.len();
+        let mut matches = Self::all(tx)?;
+        matches.retain(|download| is_long_enough && download.id.long().starts_with(id_prefix));
+        match matches.len() {
             0 => Err(Refusal::NoSuchCase {
-                id: beginning.chars().take(64).collect(),
+                id: id_prefix.chars().take(64).collect(),
                 verb: "downloads".into(),
             }
             .into()),
-            1 => Ok(fitting.remove(0)),
+            1 => Ok(matches.remove(0)),
             _ => Err(Refusal::ambiguous(
-                beginning,
-                fitting.iter().map(|download| download.id.long()),
+                id_prefix,
+                matches.iter().map(|download| download.id.long()),
             )
             .into()),
         }
@@ -96,7 +100,7 @@ impl Download {
 }
 
 /// Records that a customer is in a file, with the values of these selectors. `ends` is when the
-/// first of their loans ends.
+/// first of their grants ends.
 pub(crate) fn add(
     tx: &mut Tx<'_>,
     id: DownloadId,
@@ -108,14 +112,10 @@ pub(crate) fn add(
         id: id.long(),
         verb: "downloads".into(),
     };
-    let download: Download = tx.get(&Key::download(id))?.ok_or_else(missing)?;
-    tx.put(
-        &Key::download(id),
-        &Download {
-            people: download.people + 1,
-            ..download
-        },
-    );
+    let mut download: Download = tx.get(&Key::download(id))?.ok_or_else(missing)?;
+    download.people += 1;
+    tx.put(&Key::download(id), &download);
+
     tx.put(&Key::download_person(id, person), &Mark);
     tx.put(
         &Key::downloads_of(person).and(id.as_bytes()),
@@ -127,17 +127,16 @@ pub(crate) fn add(
     Ok(())
 }
 
-/// Makes the files due that hold one of these selectors.
-pub(crate) fn ended(tx: &mut Tx<'_>, grant: &Grant, places: &[u16]) -> StoreResult<()> {
-    let holds = |rows: &Rows| {
-        rows.0
+/// Marks the files that hold one of these selectors as due for deletion.
+pub(crate) fn ended(tx: &mut Tx<'_>, grant: &Grant, indexes: &[u16]) -> StoreResult<()> {
+    make_due(tx, grant.relationship, |Rows(selectors)| {
+        selectors
             .iter()
-            .any(|(id, place)| *id == grant.id && places.contains(place))
-    };
-    make_due(tx, grant.relationship, holds)
+            .any(|(id, index)| *id == grant.id && indexes.contains(index))
+    })
 }
 
-/// Makes all files due that hold this customer.
+/// Marks all files that hold this customer as due for deletion.
 pub(crate) fn erased(tx: &mut Tx<'_>, person: RelationshipId) -> StoreResult<()> {
     make_due(tx, person, |_| true)
 }
@@ -145,10 +144,10 @@ pub(crate) fn erased(tx: &mut Tx<'_>, person: RelationshipId) -> StoreResult<()>
 fn make_due(
     tx: &mut Tx<'_>,
     person: RelationshipId,
-    holds: impl Fn(&Rows) -> bool,
+    is_affected: impl Fn(&Rows) -> bool,
 ) -> StoreResult<()> {
-    for (key, rows) in tx.scan::<Rows>(&Key::downloads_of(person), None, DOWNLOADS_MAX)? {
-        if holds(&rows) {
+    for (key, selectors) in tx.scan::<Rows>(&Key::downloads_of(person), None, DOWNLOADS_MAX)? {
+        if is_affected(&selectors) {
             tx.delete(&key);
             // The earliest time, so that no clock that is set back hides it.
             tx.put(
@@ -160,22 +159,24 @@ fn make_due(
     Ok(())
 }
 
-/// Notes on the lender's side that the holder says it downloaded a selector.
-pub(crate) fn heard(tx: &mut Tx<'_>, grant: &Grant, place: u16) {
-    tx.put(&Key::downloaded(grant.relationship, grant.id, place), &Mark);
+/// Notes on the lender's side that the holder reported downloading a selector.
+pub(crate) fn heard(tx: &mut Tx<'_>, grant: &Grant, index: u16) {
+    tx.put(&Key::downloaded(grant.relationship, grant.id, index), &Mark);
 }
 
-/// Whether the holder said that it downloaded this selector.
-pub(crate) fn was_heard(tx: &Tx<'_>, grant: &Grant, place: u16) -> StoreResult<bool> {
-    tx.has(&Key::downloaded(grant.relationship, grant.id, place))
+/// Whether the holder reported that it downloaded this selector.
+pub(crate) fn was_heard(tx: &Tx<'_>, grant: &Grant, index: u16) -> StoreResult<bool> {
+    tx.has(&Key::downloaded(grant.relationship, grant.id, index))
 }
 
 /// Records an empty download. `ReadPeople` with `Usage::Downloaded` then fills it.
 #[derive(Debug)]
 pub struct BeginDownload {
+    /// The id of the new download.
     pub id: DownloadId,
     /// At most [`FILE_MAX_BYTES`].
     pub file: String,
+    /// What its values were lent for, if it holds any.
     pub purpose: Option<Purpose>,
 }
 
@@ -184,7 +185,7 @@ impl Task for BeginDownload {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         let Self { id, file, purpose } = self;
-        Head::of(tx)?;
+        about::require_company(tx)?;
         Refusal::check_length("file", &file, FILE_MAX_BYTES)?;
         if Download::all(tx)?.len() >= DOWNLOADS_MAX {
             return Err(Refusal::TooManyDownloads {
@@ -193,16 +194,14 @@ impl Task for BeginDownload {
             .into());
         }
 
-        tx.put(
-            &Key::download(id),
-            &Download {
-                id,
-                file,
-                at: tx.wall(),
-                purpose,
-                people: 0,
-            },
-        );
+        let download = Download {
+            id,
+            file,
+            at: tx.wall(),
+            purpose,
+            people: 0,
+        };
+        tx.put(&Key::download(id), &download);
         Ok(())
     }
 }
@@ -210,6 +209,7 @@ impl Task for BeginDownload {
 /// A download, and for whose sake its file has to be deleted.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DownloadView {
+    /// The download.
     pub download: Download,
     /// At most twenty people. The file may stay while there is none.
     pub due_for: Vec<RelationshipId>,
@@ -225,16 +225,17 @@ impl Task for ListDownloads {
     type Output = Vec<DownloadView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<DownloadView>> {
-        Head::of(tx)?;
+        about::require_company(tx)?;
+
         let mut views = Vec::new();
         for download in Download::all(tx)? {
-            // A person has at most two rows: the end of a loan, and a revocation.
+            // A person has at most two rows: the end of a grant, and a revocation.
             let rows = tx.scan_raw(&Key::download_dues(download.id), None, 2 * NAMED_MAX + 1)?;
-            let come = rows
+            let mut due_for: Vec<_> = rows
                 .iter()
-                .filter(|(key, _)| key.number(17) <= tx.wall().as_millis());
-            let mut due_for =
-                Vec::from_iter(come.map(|(key, _)| RelationshipId::from_bytes(key.last_id())));
+                .filter(|(key, _)| key.due_at() <= tx.wall())
+                .map(|(key, _)| RelationshipId::from_bytes(key.last_id()))
+                .collect();
             due_for.sort_unstable();
             due_for.dedup();
             let is_cut = due_for.len() > NAMED_MAX;
@@ -260,10 +261,10 @@ impl Task for ForgetDownload {
     type Output = bool;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<bool> {
-        Head::of(tx)?;
+        about::require_company(tx)?;
         let id = Download::named(tx, &self.0)?.id;
-        let own = Key::download(id);
-        let rows = tx.scan_raw(&own, Some(&own), FORGOTTEN_AT_ONCE)?;
+        let download_key = Key::download(id);
+        let rows = tx.scan_raw(&download_key, Some(&download_key), FORGOTTEN_AT_ONCE)?;
         for (key, _) in &rows {
             tx.delete(key);
             tx.delete(&Key::downloads_of(key.last_id().into()).and(id.as_bytes()));
@@ -271,7 +272,7 @@ impl Task for ForgetDownload {
 
         let is_done = rows.len() < FORGOTTEN_AT_ONCE;
         if is_done {
-            tx.delete(&own);
+            tx.delete(&download_key);
         }
         Ok(is_done)
     }

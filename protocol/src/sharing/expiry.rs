@@ -35,7 +35,7 @@ const ENDS_AT_ONCE: usize = 64;
 /// An older holder whose clock is this close to the end is left to expire the grant itself.
 const NEAR_ENOUGH: Duration = Duration::from_secs(30);
 
-/// Ends a grant of ours that has expired by our clock, and tells its holder.
+/// Ends a grant of ours that has expired by our clock, and notifies its holder.
 pub(crate) fn end(
     tx: &mut Tx<'_>,
     peer: &Relationship,
@@ -55,10 +55,10 @@ fn tell(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> StepResult<(
         return Ok(());
     }
 
-    let own = log::own(tx, peer)?;
+    let own_log = log::own(tx, peer)?;
     match unless_too_old(log::append(tx, peer, &Expired { grant: grant.id }, None))? {
         Some(sequence) => {
-            grant.revoked_in = Some((own.log, sequence));
+            grant.revoked_in = Some((own_log.log, sequence));
             grant.save(tx);
         }
         None => tx.put(&Key::overdue(peer.id, end, grant.id), &PeerRef(peer.id)),
@@ -82,33 +82,28 @@ pub(crate) fn tell_early_ends(tx: &mut Tx<'_>, peer: &Relationship) -> StepResul
     Ok(())
 }
 
-/// Settles the grants that have expired by our clock only. `relied_on` is the time of the peer's
-/// head that we trust, and `shown` is the time that the peer's clock has just shown.
+/// Settles the grants that have expired by our clock only. `trusted_head_at` is the time of the
+/// peer's head that we trust, and `peer_now` is the time that the peer's clock has just shown.
 pub(crate) fn confirm(
     tx: &mut Tx<'_>,
     peer: &Relationship,
-    relied_on: Timestamp,
-    shown: Option<Timestamp>,
+    trusted_head_at: Timestamp,
+    peer_now: Option<Timestamp>,
 ) -> StepResult<()> {
     for (key, _) in tx.scan_raw(&Key::overdue_of(peer.id), None, ENDS_AT_ONCE)? {
         let end = Timestamp::from_millis(key.number(16));
         match Grant::find(tx, peer.id, GrantId::from_bytes(key.sixteen(24)))? {
             Some(mut grant) if grant.direction == Direction::Given => {
-                let Some(shown) = shown else { continue };
-                if shown.after(NEAR_ENOUGH) < end && grant.can_be_taken_back() {
-                    let places = grant.live_selectors();
-                    take_back(tx, peer, &mut grant, &places)?;
+                let Some(peer_now) = peer_now else { continue };
+                if peer_now.after(NEAR_ENOUGH) < end && grant.can_be_taken_back() {
+                    let indexes = grant.live_selectors();
+                    take_back(tx, peer, &mut grant, &indexes)?;
                 }
             }
-            Some(_) if end > relied_on => continue,
+            Some(_) if end > trusted_head_at => continue,
             Some(mut grant) if grant.ended.is_none() => {
-                holding::drop_all(
-                    tx,
-                    peer,
-                    &mut grant,
-                    Ended::Expired { at: end },
-                    Announce::Tell,
-                )?;
+                let ended = Ended::Expired { at: end };
+                holding::drop_all(tx, peer, &mut grant, ended, Announce::Tell)?;
             }
             Some(_) | None => {}
         }
@@ -125,12 +120,12 @@ pub(crate) fn ended_there(
     grant: &mut Grant,
     (dropped, at): (&[u16], Timestamp),
 ) -> StepResult<()> {
-    let is_whole = grant.ended.is_none()
+    let is_all_dropped = grant.ended.is_none()
         && grant
             .live_selectors()
             .iter()
-            .all(|place| dropped.contains(place));
-    match grant.not_after.filter(|end| is_whole && *end <= at) {
+            .all(|index| dropped.contains(index));
+    match grant.not_after.filter(|end| is_all_dropped && *end <= at) {
         Some(end) => close_expired(tx, peer, grant, end),
         None => Ok(()),
     }
@@ -155,15 +150,10 @@ impl EntryHandler for Expired {
         if let Some(end) = grant.not_after
             && grant.ended.is_none()
         {
-            holding::drop_all(
-                tx,
-                peer,
-                &mut grant,
-                Ended::Expired {
-                    at: end.min(tx.wall()),
-                },
-                Announce::Tell,
-            )?;
+            let ended = Ended::Expired {
+                at: end.min(tx.wall()),
+            };
+            holding::drop_all(tx, peer, &mut grant, ended, Announce::Tell)?;
         }
         Ok(())
     }

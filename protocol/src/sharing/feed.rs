@@ -1,6 +1,6 @@
 //! A company's feed, which says who changed and never what.
 //!
-//! Each customer has one row. It moves to the end in the step that changes their loans, values,
+//! Each customer has one row. It moves to the end in the step that changes their grants, values,
 //! requests or state, so the feed never grows beyond the customers and never expires. A reader
 //! keeps a [`Cursor`], fetches the people after it, and makes its copy equal. [`super::systems`]
 //! holds back the confirmation of a purge until that has happened.
@@ -30,10 +30,10 @@ use crate::{
 
 /// Most people on one page of the feed.
 pub const PAGE_MAX: usize = 1_000;
-/// How many things that customers did are remembered: more than a screen shows.
+/// How many activities of customers are retained: more than a screen shows.
 const ACTIVITY_KEPT: u64 = 200;
 
-/// A place in the feed. Its text is opaque.
+/// A position in the feed. Its text is opaque.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Cursor {
     /// Drawn anew at each restore, after which positions mean something else.
@@ -75,11 +75,12 @@ pub(crate) struct Head {
 impl Coded for Head {}
 
 impl Head {
+    /// Loads the head, if the feed has one yet.
     pub(crate) fn find(tx: &Tx<'_>) -> StoreResult<Option<Self>> {
         tx.get(&Key::meta("feed"))
     }
 
-    /// The head of a company's feed. A person's home refuses.
+    /// Loads the head of a company's feed. Refuses in a person's home.
     pub(crate) fn of(tx: &Tx<'_>) -> StepResult<Self> {
         about::require_company(tx)?;
         Ok(Self::find(tx)?.unwrap_or_default())
@@ -89,13 +90,23 @@ impl Head {
         tx.put(&Key::meta("feed"), &self);
     }
 
-    /// Makes all cursors that were handed out so far old ones.
+    /// Invalidates all cursors that were issued so far.
     pub(crate) fn begin_era(mut self, tx: &mut Tx<'_>) {
         self.last.era = tx.rng.next_u32();
         self.save(tx);
     }
 
-    /// Whether this feed can have handed out the cursor.
+    /// Whether this feed can have issued the cursor.
+    /// Returns the key for a new activity, and deletes the one that is now too old.
+    fn allocate_activity_key(&mut self, tx: &mut Tx<'_>) -> Key {
+        self.activity += 1;
+        self.save(tx);
+        if let Some(oldest) = self.activity.checked_sub(ACTIVITY_KEPT) {
+            tx.delete(&Key::activity(oldest));
+        }
+        Key::activity(self.activity)
+    }
+
     pub(crate) fn knows(&self, cursor: Cursor) -> bool {
         cursor.era == self.last.era && cursor.position <= self.last.position
     }
@@ -108,7 +119,7 @@ impl Head {
     }
 }
 
-/// Where a customer stands in the feed.
+/// A customer's position in the feed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Listed {
     pub(crate) position: u64,
@@ -137,19 +148,17 @@ pub fn list(tx: &mut Tx<'_>, person: RelationshipId) -> StoreResult<()> {
 
     head.last.position += 1;
     tx.put_raw(&Key::feed(head.last.position, person), Vec::new());
-    tx.put(
-        &Key::listed(person),
-        &Listed {
-            position: head.last.position,
-            at: tx.wall(),
-            renewed_from: None,
-        },
-    );
+    let listed = Listed {
+        position: head.last.position,
+        at: tx.wall(),
+        renewed_from: None,
+    };
+    tx.put(&Key::listed(person), &listed);
     head.save(tx);
     Ok(())
 }
 
-/// The people after a position, each with their own.
+/// Loads up to `limit` people after a position, each with their own position.
 pub(crate) fn after(
     tx: &Tx<'_>,
     position: u64,
@@ -162,7 +171,12 @@ pub(crate) fn after(
     )?;
     Ok(rows
         .iter()
-        .map(|(key, _)| (key.number(1), RelationshipId::from_bytes(key.last_id())))
+        .map(|(key, _)| {
+            (
+                key.feed_position(),
+                RelationshipId::from_bytes(key.last_id()),
+            )
+        })
         .collect())
 }
 
@@ -178,6 +192,7 @@ fn last_key_at(position: u64) -> Key {
 /// Reads a page of the feed. Without a cursor, or with an old one, it begins at the start.
 #[derive(Debug)]
 pub struct ReadFeed {
+    /// The cursor that the previous page returned.
     pub after: Option<Cursor>,
     /// At most [`PAGE_MAX`].
     pub limit: usize,
@@ -188,7 +203,7 @@ pub struct ReadFeed {
 pub struct FeedPage {
     /// Each person with their customer number.
     pub people: Vec<(RelationshipId, Option<String>)>,
-    /// Where to go on.
+    /// The cursor for the next page.
     pub cursor: Cursor,
     /// Whether the cursor was old. People who joined after a restored backup are then listed no
     /// more, so a reader must drop everybody whom it does not meet again.
@@ -200,8 +215,9 @@ impl Task for ReadFeed {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<FeedPage> {
         let head = Head::of(tx)?;
-        let known = self.after.filter(|cursor| head.knows(*cursor));
-        let mut cursor = known.unwrap_or(head.at(0));
+        let valid_cursor = self.after.filter(|cursor| head.knows(*cursor));
+        let mut cursor = valid_cursor.unwrap_or(head.at(0));
+
         let mut people = Vec::new();
         let page = after(tx, cursor.position, self.limit.min(PAGE_MAX))?;
         tx.prefetch([Table::Chosen], page.iter().map(|(_, person)| *person))?;
@@ -213,7 +229,7 @@ impl Task for ReadFeed {
         Ok(FeedPage {
             people,
             cursor,
-            is_restarted: self.after != known,
+            is_restarted: self.after != valid_cursor,
         })
     }
 }
@@ -221,7 +237,9 @@ impl Task for ReadFeed {
 /// Like [`ReadFeed`], but reads no row of the people, so that its page can be long.
 #[derive(Debug)]
 pub struct ListMoved {
+    /// The cursor that the previous page returned.
     pub after: Cursor,
+    /// The most people to list.
     pub limit: usize,
 }
 
@@ -268,7 +286,9 @@ impl Task for FindPerson {
 pub struct ListPeople {
     /// Only those who have this number.
     pub customer: Option<String>,
+    /// The last id of the previous page.
     pub after: Option<RelationshipId>,
+    /// The most people to list.
     pub limit: usize,
 }
 
@@ -276,21 +296,10 @@ impl Task for ListPeople {
     type Output = Vec<(RelationshipId, Option<String>, PeerState, bool)>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let wanted = self.customer.as_deref().map(normalised);
-        let ids = match &wanted {
+        let number_filter = self.customer.as_deref().map(normalised);
+        let ids = match &number_filter {
             Some(number) => Chosen::holders(tx, number)?,
-            None => {
-                // Each customer's last deed stands behind their row.
-                let after = self.after.map(Key::last_deed);
-                let most = self.limit.saturating_mul(2);
-                let rows = tx.scan_raw(&Key::table(Table::Listed), after.as_ref(), most)?;
-                let mut ids = Vec::from_iter(
-                    rows.iter()
-                        .map(|(key, _)| RelationshipId::from_bytes(key.sixteen(0))),
-                );
-                ids.dedup();
-                ids
-            }
+            None => listed_ids(tx, self.after, self.limit)?,
         };
         let ids = ids.into_iter().filter(|id| Some(*id) > self.after);
         let mut people = Vec::new();
@@ -304,25 +313,51 @@ impl Task for ListPeople {
                 break;
             }
             let number = Chosen::of(tx, id)?.number();
-            if wanted.is_none() || wanted == number && tx.has(&Key::listed(id))? {
-                people.push(match Relationship::find(tx, id)? {
-                    Some(peer) => (id, number, peer.state, incarnation::is_paused(tx, &peer)?),
-                    None => (id, number, PeerState::Closed, false),
-                });
+            let is_match =
+                number_filter.is_none() || (number_filter == number && tx.has(&Key::listed(id))?);
+            if !is_match {
+                continue;
             }
+
+            people.push(match Relationship::find(tx, id)? {
+                Some(peer) => (id, number, peer.state, incarnation::is_paused(tx, &peer)?),
+                None => (id, number, PeerState::Closed, false),
+            });
         }
         Ok(people)
     }
 }
 
+/// Loads the ids of the next people of the feed, at least `count` if there are that many.
+fn listed_ids(
+    tx: &Tx<'_>,
+    after: Option<RelationshipId>,
+    count: usize,
+) -> StoreResult<Vec<RelationshipId>> {
+    // A customer has up to two rows in this table: their position, and then their last activity.
+    let after = after.map(Key::last_deed);
+    let rows = tx.scan_raw(
+        &Key::table(Table::Listed),
+        after.as_ref(),
+        count.saturating_mul(2),
+    )?;
+    let mut ids: Vec<_> = rows.iter().map(|(key, _)| key.relationship_id()).collect();
+    ids.dedup();
+    Ok(ids)
+}
+
 /// What a customer did.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ActivityKind {
+    /// The customer paired with the company.
     Joined,
+    /// The customer made a grant.
     Lent,
+    /// The customer changed a value that is lent.
     Changed,
     /// The customer removed a value that was lent.
     Removed,
+    /// The customer revoked selectors.
     TookBack,
     /// The relationship was closed, by either side.
     Left,
@@ -331,8 +366,11 @@ pub enum ActivityKind {
 /// One thing that a customer did, without any value.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Activity {
+    /// The customer.
     pub person: RelationshipId,
+    /// What they did.
     pub deed: ActivityKind,
+    /// The selectors concerned, at most 16.
     pub selectors: Vec<Selector>,
     /// When it arrived, by our clock.
     pub at: Timestamp,
@@ -345,13 +383,15 @@ impl Coded for Activity {}
 pub(crate) fn did(
     tx: &mut Tx<'_>,
     person: RelationshipId,
-    deed: ActivityKind,
+    kind: ActivityKind,
     selectors: Vec<Selector>,
 ) -> StoreResult<()> {
-    /// Enough to say what a deed was about.
-    const SELECTORS_KEPT: usize = 16;
-    /// A customer has one line for each deed among this many, and so can't crowd out the others.
-    const LOOKED_THROUGH: usize = 8;
+    /// Enough to show what an activity was about.
+    const SELECTORS_MAX: usize = 16;
+    /// Among this many newest lines, a customer has only one of each kind, and so can't crowd out
+    /// the others.
+    const RECENT_LINES: usize = 8;
+
     if !about::is_companys(tx)? {
         return Ok(());
     }
@@ -359,47 +399,41 @@ pub(crate) fn did(
     list(tx, person)?;
     let mut activity = Activity {
         person,
-        deed,
+        deed: kind,
         selectors,
         at: tx.wall(),
     };
-    let newest = tx.scan::<Activity>(&Key::table(Table::Activity), None, LOOKED_THROUGH)?;
+    let recent = tx.scan::<Activity>(&Key::table(Table::Activity), None, RECENT_LINES)?;
     let mut head = Head::find(tx)?.unwrap_or_default();
-    let last = |deed| {
-        newest
+    let find_recent = |kind| {
+        recent
             .iter()
-            .find(|(_, one)| (one.person, one.deed) == (person, deed))
+            .find(|(_, other)| other.person == person && other.deed == kind)
     };
 
-    // What was lent and then taken back must not be told as lent now, nor the other way round.
-    let undone = match deed {
-        ActivityKind::Lent => last(ActivityKind::TookBack),
-        ActivityKind::TookBack => last(ActivityKind::Lent),
+    // Selectors that were lent and then revoked must not be shown as lent now, nor the other way
+    // round.
+    let opposite = match kind {
+        ActivityKind::Lent => find_recent(ActivityKind::TookBack),
+        ActivityKind::TookBack => find_recent(ActivityKind::Lent),
         _ => None,
     };
-    let same = last(deed).cloned();
-    let undone_at = undone.map(|(_, one)| one.at);
-    let key = match same {
+    let undone_at = opposite.map(|(_, opposite)| opposite.at);
+
+    let key = match find_recent(kind).cloned() {
         Some((key, earlier)) => {
             if earlier.at.day() == activity.at.day() && undone_at <= Some(earlier.at) {
-                let others = earlier
-                    .selectors
-                    .into_iter()
-                    .filter(|one| !activity.selectors.contains(one));
-                activity.selectors = others.chain(activity.selectors.clone()).collect();
+                let mut merged = earlier.selectors;
+                merged.retain(|selector| !activity.selectors.contains(selector));
+                merged.append(&mut activity.selectors);
+                activity.selectors = merged;
             }
             key
         }
-        None => {
-            head.activity += 1;
-            head.save(tx);
-            if let Some(oldest) = head.activity.checked_sub(ACTIVITY_KEPT) {
-                tx.delete(&Key::activity(oldest));
-            }
-            Key::activity(head.activity)
-        }
+        None => head.allocate_activity_key(tx),
     };
-    activity.selectors.truncate(SELECTORS_KEPT);
+
+    activity.selectors.truncate(SELECTORS_MAX);
     tx.put(&key, &activity);
     tx.put(&Key::last_deed(person), &activity);
     Ok(())
@@ -410,7 +444,7 @@ pub fn last_deed(tx: &Tx<'_>, person: RelationshipId) -> StoreResult<Option<Acti
     tx.get(&Key::last_deed(person))
 }
 
-/// Lists what a company's customers did last, newest first: at most 200 things.
+/// Lists the latest activities of a company's customers, newest first and at most 200.
 #[derive(Debug)]
 pub struct RecentActivity;
 

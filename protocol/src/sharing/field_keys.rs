@@ -22,6 +22,7 @@ use crate::{
     wire::body::{KeysChanged, KeysPayload},
 };
 
+/// A stored field key.
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct FieldKeyRow(pub(crate) StoredKey);
 
@@ -36,28 +37,29 @@ pub(crate) fn keys_payload(keys: Vec<[u8; 32]>) -> allod_crypto::Zeroizing<Vec<u
     bytes
 }
 
+/// Appends a `KeysChanged` entry with the current keys of these selectors, if any of them has one.
 pub(crate) fn send_keys(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     grant: &mut Grant,
-    places: &[u16],
+    indexes: &[u16],
 ) -> StepResult<()> {
-    let mut names = Vec::new();
+    let mut epochs = Vec::new();
     let mut keys = Vec::new();
-    for place in places {
-        let epoch = grant.selectors[usize::from(*place)].epoch;
-        if let Some(row) = tx.get::<FieldKeyRow>(&Key::field_key(grant.scoped(), *place, epoch))? {
-            names.push((*place, epoch));
+    for index in indexes {
+        let epoch = grant.selectors[usize::from(*index)].epoch;
+        if let Some(row) = tx.get::<FieldKeyRow>(&Key::field_key(grant.scoped(), *index, epoch))? {
+            epochs.push((*index, epoch));
             keys.push(*row.0.bytes());
         }
     }
-    if names.is_empty() {
+    if epochs.is_empty() {
         return Ok(());
     }
 
     let body = KeysChanged {
         grant: grant.id,
-        keys: names,
+        keys: epochs,
     };
     let payload = keys_payload(keys);
     let sequence = log::append(tx, relationship, &body, Some(&payload))?;
@@ -71,47 +73,49 @@ pub(crate) fn next_epoch(
     relationship: &Relationship,
     grant: &mut Grant,
 ) -> StepResult<Vec<u16>> {
-    let places = grant.live_selectors();
-    destroy_keys(tx, grant.scoped(), &places)?;
-    for place in &places {
-        let lent = &mut grant.selectors[usize::from(*place)];
+    let indexes = grant.live_selectors();
+    destroy_keys(tx, grant.scoped(), &indexes)?;
+    for index in &indexes {
+        let lent = &mut grant.selectors[usize::from(*index)];
         lent.begin_epoch();
         let key = SecretKey::random(tx.rng);
         tx.put(
-            &Key::field_key(grant.relationship.scope(grant.id), *place, lent.epoch),
+            &Key::field_key(grant.relationship.scope(grant.id), *index, lent.epoch),
             &FieldKeyRow(StoredKey::keep(&key)),
         );
     }
 
-    send_keys(tx, relationship, grant, &places)?;
-    Ok(places)
+    send_keys(tx, relationship, grant, &indexes)?;
+    Ok(indexes)
 }
 
+/// Destroys the keys of these selectors, in all epochs.
 pub(crate) fn destroy_keys(
     tx: &mut Tx<'_>,
     grant: Scoped<GrantId>,
-    places: &[u16],
+    indexes: &[u16],
 ) -> StoreResult<()> {
-    let prefix = match places {
-        [place] => Key::field_keys_of(grant, *place),
+    let prefix = match indexes {
+        [index] => Key::field_keys_of(grant, *index),
         _ => Key::table(Table::FieldKeys).and(grant.as_bytes()),
     };
     for key in tx.keys(&prefix)? {
-        if places.contains(&key.selector()) {
+        if indexes.contains(&key.selector()) {
             tx.delete(&key);
         }
     }
     Ok(())
 }
 
+/// Loads a selector's key for one epoch. `None` if it was destroyed or never arrived.
 pub(crate) fn field_key(
     tx: &Tx<'_>,
     grant: Scoped<GrantId>,
-    place: u16,
+    index: u16,
     epoch: u32,
 ) -> StoreResult<Option<SecretKey>> {
     Ok(tx
-        .get::<FieldKeyRow>(&Key::field_key(grant, place, epoch))?
+        .get::<FieldKeyRow>(&Key::field_key(grant, index, epoch))?
         .map(|row| row.0.key()))
 }
 
@@ -120,14 +124,14 @@ pub(crate) fn field_key(
 pub(crate) fn destroy_older_keys(
     tx: &mut Tx<'_>,
     grant: Scoped<GrantId>,
-    place: u16,
+    index: u16,
     epoch: u32,
 ) -> StoreResult<()> {
     if epoch == 0 {
         return Ok(());
     }
-    for key in tx.keys(&Key::field_keys_of(grant, place))? {
-        if key < Key::field_key(grant, place, epoch) {
+    for key in tx.keys(&Key::field_keys_of(grant, index))? {
+        if key < Key::field_key(grant, index, epoch) {
             tx.delete(&key);
         }
     }

@@ -17,6 +17,7 @@ use crate::{
     },
 };
 
+/// The grant whose payload an unacknowledged entry carries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct FlightRow {
     pub(crate) grant: GrantId,
@@ -43,29 +44,26 @@ pub(crate) fn under_way(
     tx: &Tx<'_>,
     about: impl IntoIterator<Item = Whose>,
 ) -> StoreResult<Vec<Grant>> {
-    let single = |whose| {
-        if let Whose::Peer(peer) = whose {
-            Some(peer)
-        } else {
-            None
-        }
-    };
-    let mut grants = Vec::new();
-    if let Some(peers) = about
+    let single_peers: Option<BTreeSet<_>> = about
         .into_iter()
-        .map(single)
-        .collect::<Option<BTreeSet<_>>>()
-    {
+        .map(|whose| match whose {
+            Whose::Peer(peer) => Some(peer),
+            _ => None,
+        })
+        .collect();
+
+    let mut grants = Vec::new();
+    if let Some(peers) = single_peers {
         for peer in peers {
             grants.extend(Grant::open_with(tx, peer)?);
         }
     } else {
         let flights = tx.scan_all::<FlightRow>(&Key::table(Table::Flights))?;
-        for id in flights
+        let ids: BTreeSet<_> = flights
             .into_iter()
             .map(|(_, flight)| flight.grant)
-            .collect::<BTreeSet<_>>()
-        {
+            .collect();
+        for id in ids {
             if let Some(ShownRow { relationship, .. }) = tx.get(&Key::grant_id(id))? {
                 grants.extend(Grant::find(tx, relationship, id)?);
             }
@@ -84,8 +82,8 @@ pub(crate) fn make_room_for_an_answer(
     grant: &mut Grant,
 ) -> StoreResult<()> {
     let log = log::own(tx, relationship)?.log;
-    let too_many = (grant.unacknowledged.len() + 1).saturating_sub(UNFETCHED_ANSWERS_MAX);
-    for sequence in grant.unacknowledged.drain(..too_many) {
+    let excess = (grant.unacknowledged.len() + 1).saturating_sub(UNFETCHED_ANSWERS_MAX);
+    for sequence in grant.unacknowledged.drain(..excess) {
         log::drop_payload(tx, relationship.id.scope(log), sequence);
         tx.delete(&Key::flight(log, sequence));
     }

@@ -68,6 +68,7 @@ struct GiftRow {
 
 impl Coded for GiftRow {}
 
+/// The gift counter's row.
 #[derive(Debug, Serialize, Deserialize)]
 struct CountRow(u64);
 
@@ -86,33 +87,34 @@ pub(crate) fn count(tx: &Tx<'_>) -> StoreResult<u64> {
 /// If the selector is a column and `record` is `None`.
 #[must_use]
 pub fn path_of(giver: &Relationship, selector: &Selector, record: Option<Pseudonym>) -> FieldPath {
-    let named = |id: &str| RecordPath {
+    let record_with_id = |id: &str| RecordPath {
         kind: selector.kind().clone(),
         id: RecordId::parse(id).expect("a pseudonym is a plain id"),
     };
-    let theirs = match selector {
+    let givers_record = match selector {
         Selector::Field(path) => path.record.clone(),
         Selector::Column { .. } => {
-            named(&record.expect("a cell of a column has a pseudonym").long())
+            record_with_id(&record.expect("a cell of a column has a pseudonym").long())
         }
     };
 
     // The giver sees our pseudonyms of what we lend it. It never sees the pseudonym of a pseudonym.
-    let ours = giver
-        .pseudonym(&named(&giver.pseudonym(&theirs).long()))
+    let local_pseudonym = giver
+        .pseudonym(&record_with_id(&giver.pseudonym(&givers_record).long()))
         .long();
-    let letters = &ours[Pseudonym::PREFIX.len()..][..ID_LETTERS];
+    let letters = &local_pseudonym[Pseudonym::PREFIX.len()..][..ID_LETTERS];
     let field = match selector.field() {
         field if field.is_id() => FieldName::parse("their_id").expect("a plain name"),
         field => field.clone(),
     };
-    RecordPath {
+    let record = RecordPath {
         kind: stored_kind(selector.kind()),
-        ..named(&format!("{ID_PREFIX}{letters}"))
-    }
-    .field(field)
+        ..record_with_id(&format!("{ID_PREFIX}{letters}"))
+    };
+    record.field(field)
 }
 
+/// The kind under which given records of this kind are stored.
 fn stored_kind(kind: &Kind) -> Kind {
     // Otherwise a company could write the person's rules, or the address that their letters go to.
     if kind.is_reserved() || kind.is_computed() {
@@ -155,23 +157,23 @@ pub(crate) fn keep(
     write(tx, giver, grant.scoped(), values)
 }
 
+/// Shortens the value of a field by which sums are grouped to [`LABEL_MAX_BYTES`].
 fn bound_label(path: &FieldPath, value: &mut Value) {
-    const CUT: &str = "…";
+    const ELLIPSIS: &str = "…";
     if SUMMED.contains(&path.record.kind.as_str()) && LABELS.contains(&path.field.as_str()) {
         let text = value.to_string();
         if text.len() > LABEL_MAX_BYTES {
-            *value = Value::text(format!(
-                "{}{CUT}",
-                &text[..text.floor_char_boundary(LABEL_MAX_BYTES - CUT.len())]
-            ));
+            let end = text.floor_char_boundary(LABEL_MAX_BYTES - ELLIPSIS.len());
+            *value = Value::text(format!("{}{ELLIPSIS}", &text[..end]));
         }
     }
 }
 
+/// Writes given values as one delivery. `origin` is the grant or rights request that brought them.
 fn write(
     tx: &mut Tx<'_>,
     giver: &Relationship,
-    by: Scoped<GrantId>,
+    origin: Scoped<GrantId>,
     values: Vec<(FieldPath, Value)>,
 ) -> StepResult<()> {
     if values.is_empty() {
@@ -181,24 +183,27 @@ fn write(
     let delivery = acceptance::advance(tx)?;
     let source = format!("{SOURCE_PREFIX}{}", giver.petname);
     for (path, value) in values {
-        let of_record = key(tx, &path.record, &FieldName::id());
-        let of_field = key(tx, &path.record, &path.field);
+        let record_key = key(tx, &path.record, &FieldName::id());
+        let field_key = key(tx, &path.record, &path.field);
         let row = record::row_of(tx, &path.record)?;
-        if row.is_some() && !tx.has(&of_record)? {
+        if row.is_some() && !tx.has(&record_key)? {
             // The person made a record of this name, perhaps by importing an export.
             continue;
         }
 
-        let last = Some((by, tx.value_tag(&value)));
-        let known = tx.get::<GiftRow>(&of_field)?;
-        if known.as_ref().is_some_and(|known| known.last == last) {
+        let last = Some((origin, tx.value_tag(&value)));
+        let previous = tx.get::<GiftRow>(&field_key)?;
+        if previous
+            .as_ref()
+            .is_some_and(|previous| previous.last == last)
+        {
             // A value that is only resent does not undo what the person typed or removed since.
             continue;
         }
 
-        let is_there =
+        let field_exists =
             row.is_some_and(|row| row.fields.iter().any(|field| field.name == path.field));
-        let arrival = if is_there {
+        let arrival = if field_exists {
             arrival(tx, &path.record, &path.field)?
         } else {
             delivery
@@ -210,16 +215,14 @@ fn write(
         };
 
         if written.made_record {
-            tx.put(
-                &of_record,
-                &GiftRow {
-                    arrival: delivery,
-                    last: None,
-                },
-            );
+            let row = GiftRow {
+                arrival: delivery,
+                last: None,
+            };
+            tx.put(&record_key, &row);
         }
 
-        tx.put(&of_field, &GiftRow { arrival, last });
+        tx.put(&field_key, &GiftRow { arrival, last });
         tx.received.push(written);
     }
     Ok(())
@@ -233,18 +236,19 @@ pub(crate) fn keep_answer(
     request: [u8; 16],
     values: Vec<(FieldPath, Option<Pseudonym>, Value)>,
 ) -> StepResult<Vec<FieldPath>> {
-    let running: Vec<_> = Grant::open_with(tx, giver.id)?
+    let open_grants: Vec<_> = Grant::open_with(tx, giver.id)?
         .iter()
         .map(Grant::scoped)
         .collect();
+
     let mut paths = Vec::new();
-    let mut new = Vec::new();
-    for (theirs, pseudonym, value) in values {
+    let mut to_write = Vec::new();
+    for (givers_path, pseudonym, value) in values {
         let column = Selector::Column {
-            kind: theirs.record.kind.clone(),
-            field: theirs.field.clone(),
+            kind: givers_path.record.kind.clone(),
+            field: givers_path.field.clone(),
         };
-        let mut path = path_of(giver, &Selector::Field(theirs), None);
+        let mut path = path_of(giver, &Selector::Field(givers_path), None);
 
         // A record goes where a gift by name has stored it, and otherwise where a gift by `*`
         // would.
@@ -257,10 +261,11 @@ pub(crate) fn keep_answer(
         let last = tx
             .get::<GiftRow>(&key(tx, &path.record, &path.field))?
             .and_then(|row| row.last);
-        let is_known = last
-            .is_some_and(|(by, digest)| running.contains(&by) || digest == tx.value_tag(&value));
+        let is_known = last.is_some_and(|(origin, digest)| {
+            open_grants.contains(&origin) || digest == tx.value_tag(&value)
+        });
         if !is_known || record::present(tx, &path)?.is_none() {
-            new.push((path.clone(), value));
+            to_write.push((path.clone(), value));
         } else {
             acceptance::note_answered(tx, &path, tx.value_tag(&value));
             tx.note_changed(&path.record);
@@ -268,7 +273,12 @@ pub(crate) fn keep_answer(
         paths.push(path);
     }
 
-    write(tx, giver, giver.id.scope(GrantId::from_bytes(request)), new)?;
+    write(
+        tx,
+        giver,
+        giver.id.scope(GrantId::from_bytes(request)),
+        to_write,
+    )?;
     Ok(paths)
 }
 
@@ -284,14 +294,19 @@ pub(crate) fn is_withheld(
     let Selector::Column { field, .. } = selector else {
         return Ok(false);
     };
-    Ok(is_unnamed(tx, grant, record, field)?
-        || is_given(record)
-            && (arrival(tx, record, field)? > grant.gifts_before
-                || !acceptance::counts_for(tx, grant, record, field)?))
+    if is_unnamed(tx, grant, record, field)? {
+        return Ok(true);
+    }
+    if !is_given(record) {
+        return Ok(false);
+    }
+
+    let arrived_later = arrival(tx, record, field)? > grant.gifts_before;
+    Ok(arrived_later || !acceptance::counts_for(tx, grant, record, field)?)
 }
 
-/// Whether [`is_withheld`] has been true since the grant began. If not, the borrower may hold a
-/// value and must be told of its removal.
+/// Whether [`is_withheld`] has been true since the grant began. If not, the holder may have a value
+/// and must be notified of its removal.
 pub(crate) fn was_always_withheld(
     tx: &Tx<'_>,
     grant: &Grant,
@@ -301,12 +316,18 @@ pub(crate) fn was_always_withheld(
     let Selector::Column { field, .. } = selector else {
         return Ok(false);
     };
-    Ok(is_unnamed(tx, grant, record, field)?
-        || is_given(record)
-            && (arrival(tx, record, field)? > grant.gifts_before
-                || !acceptance::counted_for(tx, grant, record, field)?))
+    if is_unnamed(tx, grant, record, field)? {
+        return Ok(true);
+    }
+    if !is_given(record) {
+        return Ok(false);
+    }
+
+    let arrived_later = arrival(tx, record, field)? > grant.gifts_before;
+    Ok(arrived_later || !acceptance::counted_for(tx, grant, record, field)?)
 }
 
+/// Whether the grant covers only fields that were given one by one, and this is not one of them.
 fn is_unnamed(
     tx: &Tx<'_>,
     grant: &Grant,
@@ -318,11 +339,11 @@ fn is_unnamed(
 
 /// The delivery that brought a field, or else its record; 0 if neither was given.
 fn arrival(tx: &Tx<'_>, record: &RecordPath, field: &FieldName) -> StoreResult<u64> {
-    let of = |field: &FieldName| {
-        tx.get::<GiftRow>(&key(tx, record, field))
-            .map(|row| row.map_or(0, |row| row.arrival))
+    let arrival_of = |field: &FieldName| -> StoreResult<u64> {
+        let row = tx.get::<GiftRow>(&key(tx, record, field))?;
+        Ok(row.map_or(0, |row| row.arrival))
     };
-    Ok(of(field)?.max(of(&FieldName::id())?))
+    Ok(arrival_of(field)?.max(arrival_of(&FieldName::id())?))
 }
 
 /// Removes one page of the values that a grant gave, except those that the person overwrote or that
@@ -337,34 +358,25 @@ pub(crate) fn remove(
     let kinds: BTreeSet<Kind> = kinds
         .flat_map(|kind| [kind.clone(), stored_kind(kind)])
         .collect();
+
     let mut gone = Vec::new();
     for kind in kinds
         .iter()
         .filter(|kind| after.is_none_or(|after| after.kind <= **kind))
     {
         let mut last = None;
-        for row in record::chunk(
-            tx,
-            kind,
-            after.filter(|after| after.kind == *kind),
-            RECORDS_PER_STEP,
-        )? {
+        let after_in_kind = after.filter(|after| after.kind == *kind);
+        for row in record::chunk(tx, kind, after_in_kind, RECORDS_PER_STEP)? {
             let record = RecordPath {
                 kind: row.kind,
                 id: row.id,
             };
             let whose = about::whose(tx, &record)?;
+
             let mut fields = Vec::new();
-            for field in row
-                .fields
-                .iter()
-                .filter(|field| field.source.starts_with(SOURCE_PREFIX))
-            {
-                let known = tx
-                    .get::<GiftRow>(&key(tx, &record, &field.name))?
-                    .and_then(|known| known.last);
-                if let Some((_, digest)) = known.filter(|(by, _)| *by == grant.scoped())
-                    && !acceptance::was_answered(tx, &record.field(field.name.clone()), digest)?
+            for field in &row.fields {
+                if field.source.starts_with(SOURCE_PREFIX)
+                    && came_only_from(tx, grant, &record, &field.name)?
                 {
                     fields.extend(record::remove(tx, &record, Some(&field.name))?);
                 }
@@ -387,15 +399,31 @@ pub(crate) fn remove(
     Ok((gone, None))
 }
 
-/// The message id for an entry about this grant. A gift is never described as lent, taken back or
+/// Whether this grant brought the field's last given value, and no answer to a rights request held
+/// it too.
+fn came_only_from(
+    tx: &Tx<'_>,
+    grant: &Grant,
+    record: &RecordPath,
+    field: &FieldName,
+) -> StoreResult<bool> {
+    let row = tx.get::<GiftRow>(&key(tx, record, field))?;
+    let Some((origin, digest)) = row.and_then(|row| row.last) else {
+        return Ok(false);
+    };
+    Ok(origin == grant.scoped()
+        && !acceptance::was_answered(tx, &record.field(field.clone()), digest)?)
+}
+
+/// The message id for an entry about this grant. A gift is never described as lent, revoked or
 /// dropped.
-pub(crate) fn log_line(grant: &Grant, of_a_loan: &'static str) -> &'static str {
-    match (grant.mode, of_a_loan) {
+pub(crate) fn log_line(grant: &Grant, usual_id: &'static str) -> &'static str {
+    match (grant.mode, usual_id) {
         (Mode::Give, "log-granted") => "log-gift",
         (Mode::Give, "log-revoked" | "log-expired") => "log-gift-stopped",
         (Mode::Give, "log-gave-back") => "log-gift-refused",
         (Mode::Give, "log-purged") => "log-gift-ended",
-        _ => of_a_loan,
+        _ => usual_id,
     }
 }
 

@@ -1,4 +1,4 @@
-//! Lets a holder end a grant, by giving back a loan or refusing a company's gift.
+//! Lets a holder end a grant, by giving back a grant or refusing a company's gift.
 //!
 //! `GaveBack` ends the grant on both sides. `Purged` follows once the holder's keys and cells are
 //! gone, as after a revocation.
@@ -28,8 +28,8 @@ use crate::{
 };
 
 /// Finds a grant by a prefix of its id, and refuses unless we are its holder.
-pub(crate) fn held(tx: &Tx<'_>, beginning: &str) -> StepResult<Grant> {
-    let grant = Grant::named(tx, beginning)?;
+pub(crate) fn held(tx: &Tx<'_>, id_prefix: &str) -> StepResult<Grant> {
+    let grant = Grant::named(tx, id_prefix)?;
     match grant.direction {
         Direction::Held => Ok(grant),
         Direction::Given => Err(Refusal::OwnGrant {
@@ -70,7 +70,7 @@ pub(crate) fn refuse_unwanted(tx: &mut Tx<'_>, peer: &Relationship, id: GrantId)
     match log::append(tx, peer, &GaveBack { grant: id }, None) {
         // The gift is refused even if the giver claims that it cannot read the entry.
         Ok(_) | Err(StepError::Refused(Refusal::PeerTooOld { .. })) => Ok(()),
-        Err(stop) => Err(stop),
+        Err(error) => Err(error),
     }
 }
 
@@ -110,9 +110,9 @@ impl EntryHandler for GaveBack {
     ) -> StepResult<()> {
         suspended::end(tx, &grant, |_| true)?;
         if grant.can_be_taken_back() {
-            let places = grant.live_selectors();
+            let indexes = grant.live_selectors();
             grant.given_back = true;
-            stop_lending(tx, peer, &mut grant, &places)?;
+            stop_lending(tx, peer, &mut grant, &indexes)?;
             grant_history::of_grant(tx, peer, "gave_back", &grant, tx.wall());
         }
         Ok(())

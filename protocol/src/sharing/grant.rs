@@ -40,23 +40,36 @@ use crate::{
 /// One grant's row, the same on both sides.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Grant {
+    /// The id that the lender chose.
     pub id: GrantId,
+    /// The relationship between lender and holder.
     pub relationship: RelationshipId,
+    /// Whether we are its lender or its holder.
     pub direction: Direction,
+    /// The ask that it answers, if any.
     pub ask: Option<AskId>,
+    /// What it lends. Entries refer to a selector by its index here.
     pub selectors: Vec<Lent>,
+    /// What the values may be used for.
     pub purpose: Purpose,
+    /// How the values are lent.
     pub mode: Mode,
+    /// When it began.
     pub not_before: Timestamp,
+    /// When it expires. `None` if it has no end.
     pub not_after: Option<Timestamp>,
     /// How long after the lender's newest head the holder may read its copy (docs/PROTOCOL.md §12).
     pub lease_ms: Option<u64>,
     /// The limit on live reads. It is 0 outside mode reference.
     pub reads_per_hour: u32,
+    /// The hash of its agreement, to which every cell is bound.
     #[serde(deserialize_with = "crate::model::codec::array")]
     pub agreement: Hash,
+    /// How and when it ended. `None` while it is open.
     pub ended: Option<Ended>,
+    /// Whether the holder has confirmed dropping what has ended.
     pub purge: Purge,
+    /// When the purge was confirmed.
     pub purged_at: Option<Timestamp>,
     /// Columns that are still being delivered, each with the last record that was delivered.
     pub backfill: Vec<(u16, Option<RecordPath>)>,
@@ -64,9 +77,13 @@ pub struct Grant {
     pub unacknowledged: Vec<u64>,
     /// The newest delivered version, in this grant's own numbering.
     pub delivered_through: u64,
+    /// When values were last delivered.
     pub last_delivery: Option<Timestamp>,
+    /// When the holder last used it.
     pub last_use: Option<Timestamp>,
+    /// How often the holder has used it.
     pub uses: u64,
+    /// The live reads of the present hour.
     pub reads: ReadCount,
     /// The id that people see. It differs from `id` only if the peer chose an id that was already
     /// in use here.
@@ -80,9 +97,10 @@ pub struct Grant {
     pub gifts_before: u64,
     /// Whether its holder ended it.
     pub given_back: bool,
+    /// Whether a system of the holder retains its values.
     pub kept: Kept,
-    /// When we last left a head at a market that renews its lease. The holder may have taken it
-    /// without a word.
+    /// When we last posted a head that renews its lease at a market. The holder may have fetched it
+    /// without replying.
     pub posted_at: Option<Timestamp>,
     /// Whether its `*` covers only the fields that were given one by one, each with its record and
     /// recipient.
@@ -90,26 +108,29 @@ pub struct Grant {
     /// Orders the grants that we hold as their lender's log does. It is 0 in the rows of earlier
     /// releases.
     pub order: u64,
-    /// Those to whom the holder may hand some of it.
+    /// The third parties to which the holder may pass some of it.
     pub recipients: Vec<Recipient>,
     /// The position of its `Granted` entry in our log. The rows of earlier releases have none.
     pub granted_in: Option<(LogId, u64)>,
 }
 
-/// Whether a system of the holder keeps a grant's values, and whether the lender was told so.
+/// Whether a system of the holder retains a grant's values, and whether the lender was notified.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Kept {
     /// No system does, or the note that one does still waits among the counts of uses.
     No,
+    /// A system does, and the lender has not been notified.
     Untold,
+    /// A system does, and the lender has been notified.
     Told,
 }
 
 /// One selector of a grant.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Lent {
+    /// The field or column.
     pub selector: Selector,
-    /// When it was taken back.
+    /// When it was revoked.
     pub taken_back: Option<Timestamp>,
     /// Whether the holder confirmed that it dropped the selector's keys and cells.
     pub purged: bool,
@@ -128,8 +149,16 @@ impl Lent {
 /// How a grant ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Ended {
-    Revoked { at: Timestamp },
-    Expired { at: Timestamp },
+    /// It was revoked or given back.
+    Revoked {
+        /// When that happened.
+        at: Timestamp,
+    },
+    /// Its time ran out.
+    Expired {
+        /// When it expired.
+        at: Timestamp,
+    },
 }
 
 /// Live reads in the present hour.
@@ -137,7 +166,9 @@ pub enum Ended {
 pub struct ReadCount {
     /// Hours since the Unix epoch.
     pub hour: u64,
+    /// How many were answered.
     pub served: u32,
+    /// How many were refused.
     pub refused: u32,
 }
 
@@ -146,16 +177,23 @@ impl Coded for Grant {}
 /// The parameters of a new grant.
 #[derive(Clone, Debug)]
 pub struct Terms {
+    /// What is lent.
     pub selectors: Vec<Selector>,
+    /// What it may be used for.
     pub purpose: Purpose,
+    /// How it is lent.
     pub mode: Mode,
+    /// When the grant expires. `None` for no end.
     pub until: Option<Timestamp>,
+    /// The lease, in mode follow only. `None` selects the platform's default.
     pub lease: Option<Duration>,
+    /// The ask that the grant answers.
     pub ask: Option<AskId>,
     /// The agreement's hash. `None` selects the person's default terms.
     pub agreement: Option<Hash>,
 }
 
+/// A grant that follows the changes under one selector, whose index is `selector`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct FollowerRow {
     pub(crate) relationship: RelationshipId,
@@ -166,6 +204,7 @@ pub(crate) struct FollowerRow {
 impl Coded for FollowerRow {}
 
 impl Grant {
+    /// Creates the row for the body of a `Granted` entry.
     pub(crate) fn new(relationship: RelationshipId, direction: Direction, body: Granted) -> Self {
         let lent = |selector| Lent {
             selector,
@@ -216,6 +255,7 @@ impl Grant {
         self.relationship.scope(self.id)
     }
 
+    /// Loads a grant if we have the given role in it.
     pub(crate) fn find_as(
         tx: &Tx<'_>,
         peer: RelationshipId,
@@ -258,28 +298,26 @@ impl Grant {
 
     /// The extras of its log entry.
     pub(crate) fn extras(&self) -> Extras {
-        Extras::of(
-            recipients::extra(
-                &self.recipients,
-                self.selectors.iter().map(|lent| &lent.selector),
-            )
-            .as_ref(),
-        )
+        let selectors = self.selectors.iter().map(|lent| &lent.selector);
+        let recipients = recipients::extra(&self.recipients, selectors);
+        Extras::of(recipients.as_ref())
     }
 
     /// The recipient of this name, if the grant names one.
     pub(crate) fn recipient(&self, name: &str) -> Option<&Recipient> {
-        self.recipients.iter().find(|one| one.name == name)
+        self.recipients
+            .iter()
+            .find(|recipient| recipient.name == name)
     }
 
-    /// Notes that the selector at `place` was handed to a recipient. Returns whether the grant
+    /// Notes that the selector at `index` was passed to a recipient. Returns whether the grant
     /// allows that.
-    pub(crate) fn note_passed(&mut self, name: &str, place: u16, at: Timestamp) -> bool {
-        let selector = self.selector(place).clone();
+    pub(crate) fn note_passed(&mut self, name: &str, index: u16, at: Timestamp) -> bool {
+        let selector = self.selector(index).clone();
         let named = self
             .recipients
             .iter_mut()
-            .find(|one| one.name == name && one.selectors.contains(&selector));
+            .find(|recipient| recipient.name == name && recipient.selectors.contains(&selector));
         let Some(recipient) = named else { return false };
         if !recipient.passed.contains(&selector) {
             recipient.passed.push(selector);
@@ -326,29 +364,29 @@ impl Grant {
         self.selectors.get(usize::from(selector))
     }
 
-    /// The same, unless it was taken back.
-    pub(crate) fn still_lent(&self, place: u16) -> Option<&Lent> {
-        self.lent(place).filter(|lent| lent.taken_back.is_none())
+    /// Like [`Self::lent`], but `None` if the selector was revoked.
+    pub(crate) fn still_lent(&self, index: u16) -> Option<&Lent> {
+        self.lent(index).filter(|lent| lent.taken_back.is_none())
     }
 
-    /// The selector at a place that is known to exist.
-    pub(crate) fn selector(&self, place: u16) -> &Selector {
-        &self.selectors[usize::from(place)].selector
+    /// The selector at an index that is known to exist.
+    pub(crate) fn selector(&self, index: u16) -> &Selector {
+        &self.selectors[usize::from(index)].selector
     }
 
-    /// The selectors at places that are known to exist.
-    pub(crate) fn selectors_at(&self, places: &[u16]) -> Vec<Selector> {
-        places
+    /// The selectors at indexes that are known to exist.
+    pub(crate) fn selectors_at(&self, indexes: &[u16]) -> Vec<Selector> {
+        indexes
             .iter()
-            .map(|place| self.selector(*place).clone())
+            .map(|index| self.selector(*index).clone())
             .collect()
     }
 
-    /// The associated data that a cell of the selector at `place` is bound to.
+    /// The associated data that a cell of the selector at `index` is bound to.
     pub(crate) fn cell_place<'a>(
         &'a self,
         peer: &'a Relationship,
-        place: u16,
+        index: u16,
         record: Option<Pseudonym>,
         (epoch, version): (u32, u64),
     ) -> CellPlace<'a> {
@@ -357,7 +395,7 @@ impl Grant {
         } else {
             peer.their_log
         };
-        let selector = self.selector(place);
+        let selector = self.selector(index);
         let agreement = &self.agreement;
         CellPlace {
             relationship: &peer.tag,
@@ -371,7 +409,7 @@ impl Grant {
         }
     }
 
-    /// The indexes of all selectors that have not been taken back.
+    /// The indexes of all selectors that have not been revoked.
     #[must_use]
     pub fn live_selectors(&self) -> Vec<u16> {
         let live = self
@@ -379,7 +417,7 @@ impl Grant {
             .iter()
             .enumerate()
             .filter(|(_, lent)| lent.taken_back.is_none());
-        live.map(|(place, _)| u16::try_from(place).expect("selectors are capped"))
+        live.map(|(index, _)| u16::try_from(index).expect("selectors are capped"))
             .collect()
     }
 
@@ -389,39 +427,44 @@ impl Grant {
         self.lease_ms.map(Duration::from_millis)
     }
 
-    /// The grant as users see it. `heard` describes the lender's newest head: its time, and until
-    /// when it may be relied on.
+    /// The grant as users see it. `newest_head` describes the lender's newest head: its time, and
+    /// until when it may be relied on.
     #[must_use]
     pub fn view(
         &self,
         peer: &str,
         now: Timestamp,
-        heard: Option<(Timestamp, Timestamp)>,
+        newest_head: Option<(Timestamp, Timestamp)>,
     ) -> GrantView {
         let state = self.state(now);
-        let selectors = |taken: bool| {
-            let chosen = self
-                .selectors
-                .iter()
-                .filter(|lent| lent.taken_back.is_some() == taken);
-            chosen.map(|lent| lent.selector.clone()).collect::<Vec<_>>()
-        };
-        let live = selectors(false);
-        let taken_back = selectors(true);
-        let all_taken = live.is_empty();
+        let mut live = Vec::new();
+        let mut revoked = Vec::new();
+        for lent in &self.selectors {
+            match lent.taken_back {
+                None => live.push(lent.selector.clone()),
+                Some(_) => revoked.push(lent.selector.clone()),
+            }
+        }
+        // A grant that is revoked entirely still shows what it lent.
+        if live.is_empty() {
+            live = std::mem::take(&mut revoked);
+        }
+
+        // A gift only loses its keys, and users must not conclude that its values are gone.
+        let shows_purge = self.mode != Mode::Give;
 
         GrantView {
             recipients: self.recipients.clone(),
             grant: self.shown.to_string(),
             peer: peer.to_owned(),
             direction: self.direction,
-            selectors: if all_taken { taken_back.clone() } else { live },
-            taken_back: if all_taken { Vec::new() } else { taken_back },
+            selectors: live,
+            taken_back: revoked,
             purpose: self.purpose.clone(),
             mode: self.mode,
             from: self.not_before,
             until: self.not_after,
-            lease_until: self.lease_until(heard),
+            lease_until: self.lease_until(newest_head),
             state,
             ended_at: match self.ended_at() {
                 None if state == GrantState::Expired => self.not_after,
@@ -429,18 +472,9 @@ impl Grant {
             },
             given_back: self.given_back,
             ended_early: self.ended_early(now),
-            // A gift only loses its keys, and users must not conclude that its values are gone.
-            purge: if self.mode == Mode::Give {
-                Purge::None
-            } else {
-                self.purge
-            },
-            purged_at: if self.mode != Mode::Give {
-                self.purged_at
-            } else {
-                None
-            },
-            unconfirmed: (self.mode != Mode::Give && self.is_lost()).then_some(Unconfirmed::Lost),
+            purge: if shows_purge { self.purge } else { Purge::None },
+            purged_at: if shows_purge { self.purged_at } else { None },
+            unconfirmed: (shows_purge && self.is_lost()).then_some(Unconfirmed::Lost),
             delivery: None,
             agreement: hex(&self.agreement),
             last_delivery: self.last_delivery,
@@ -478,32 +512,36 @@ impl Grant {
             return Some(self.clone());
         }
 
-        let had = self.direction == Direction::Given && self.delivered_through > 0;
-        let mut rest = self.clone();
-        rest.selectors
-            .retain(|lent| had && lent.selector.covers(path));
-        rest.recipients = recipients::of_selectors(
+        let was_delivered = self.direction == Direction::Given && self.delivered_through > 0;
+        let mut narrowed = self.clone();
+        narrowed
+            .selectors
+            .retain(|lent| was_delivered && lent.selector.covers(path));
+        narrowed.recipients = recipients::of_selectors(
             &self.recipients,
-            rest.selectors.iter().map(|lent| &lent.selector),
+            narrowed.selectors.iter().map(|lent| &lent.selector),
         );
 
         // A selector that was revoked before the grant ended keeps its own date.
-        let taken_back = rest
+        let revocation_times: Option<Vec<_>> = narrowed
             .selectors
             .iter()
             .map(|lent| lent.taken_back)
-            .collect::<Option<Vec<_>>>();
-        let taken_back = taken_back.and_then(|times| times.into_iter().max());
-        rest.ended = taken_back.map(|at| Ended::Revoked { at }).or(rest.ended);
-        (!rest.selectors.is_empty()).then_some(rest)
+            .collect();
+        if let Some(times) = revocation_times
+            && let Some(at) = times.into_iter().max()
+        {
+            narrowed.ended = Some(Ended::Revoked { at });
+        }
+        (!narrowed.selectors.is_empty()).then_some(narrowed)
     }
 
     /// Until when an honest holder may read its copy without a new head; [`Timestamp::NEVER`] if
-    /// there is no limit. None if it keeps no copy or has never synced.
+    /// there is no limit. None if it stores no copy or has never synced.
     #[must_use]
-    pub fn readable_until(&self, heard: Option<(Timestamp, Timestamp)>) -> Option<Timestamp> {
+    pub fn readable_until(&self, newest_head: Option<(Timestamp, Timestamp)>) -> Option<Timestamp> {
         match self.mode {
-            Mode::Follow => self.lease_until(heard),
+            Mode::Follow => self.lease_until(newest_head),
             Mode::Once => Some(self.not_after.unwrap_or(Timestamp::NEVER)),
             Mode::Reference | Mode::Give => None,
         }
@@ -512,9 +550,9 @@ impl Grant {
     /// Until when the lease allows reads, given the lender's newest head. `None` without a lease or
     /// a head.
     #[must_use]
-    pub fn lease_until(&self, heard: Option<(Timestamp, Timestamp)>) -> Option<Timestamp> {
+    pub fn lease_until(&self, newest_head: Option<(Timestamp, Timestamp)>) -> Option<Timestamp> {
         let lease = self.lease()?;
-        let (at, until) = heard?;
+        let (at, until) = newest_head?;
         let at = self.posted_at.map_or(at, |posted| posted.max(at));
         let end = at.after(lease).min(until);
         Some(self.not_after.map_or(end, |not_after| end.min(not_after)))
@@ -538,11 +576,11 @@ pub(crate) fn check_terms(
     lease: Option<Duration>,
     now: Timestamp,
 ) -> Result<(), Refusal> {
-    let twice = selectors
+    let has_duplicate = selectors
         .iter()
         .enumerate()
-        .any(|(place, one)| selectors[..place].contains(one));
-    if selectors.is_empty() || selectors.len() > SELECTORS_MAX || twice {
+        .any(|(index, selector)| selectors[..index].contains(selector));
+    if selectors.is_empty() || selectors.len() > SELECTORS_MAX || has_duplicate {
         return Err(Refusal::BadSelection {
             most: SELECTORS_MAX as u64,
         });
@@ -567,9 +605,10 @@ pub(crate) fn check_terms(
         });
     }
 
-    selectors
-        .iter()
-        .try_for_each(|selector| ComputedAnswer::named_by(selector).map(drop))?;
+    for selector in selectors {
+        ComputedAnswer::named_by(selector)?;
+    }
+
     if until.is_some_and(|until| until <= now) {
         return Err(Refusal::BadEnd {});
     }
@@ -583,6 +622,7 @@ pub(crate) fn check_terms(
     Ok(())
 }
 
+/// Deletes the rows that schedule a grant's expiry.
 pub(crate) fn forget_end(tx: &mut Tx<'_>, grant: &Grant) {
     if let Some(end) = grant.not_after {
         tx.delete(&Key::end(end, grant.relationship, grant.id));
@@ -592,12 +632,12 @@ pub(crate) fn forget_end(tx: &mut Tx<'_>, grant: &Grant) {
 
 /// Whether two selectors have a field in common.
 #[must_use]
-pub fn overlap(one: &Selector, other: &Selector) -> bool {
-    match (one, other) {
+pub fn overlap(left: &Selector, right: &Selector) -> bool {
+    match (left, right) {
         (Selector::Field(path), selector) | (selector, Selector::Field(path)) => {
             selector.covers(path)
         }
-        (Selector::Column { .. }, Selector::Column { .. }) => one == other,
+        (Selector::Column { .. }, Selector::Column { .. }) => left == right,
     }
 }
 
@@ -613,12 +653,14 @@ pub fn covers(grant: &Grant, path: &FieldPath) -> bool {
 impl Grant {
     /// The selectors that ended, and for which a `Purged` is still expected.
     pub(crate) fn awaited(&self) -> Vec<u16> {
-        let open = (0..)
-            .zip(&self.selectors)
-            .filter(|(place, lent)| !lent.purged && !self.lost.contains(place));
-        open.filter(|(_, lent)| self.ended.is_some() || lent.taken_back.is_some())
-            .map(|(place, _)| place)
-            .collect()
+        let mut indexes = Vec::new();
+        for (index, lent) in (0..).zip(&self.selectors) {
+            let has_ended = self.ended.is_some() || lent.taken_back.is_some();
+            if has_ended && !lent.purged && !self.lost.contains(&index) {
+                indexes.push(index);
+            }
+        }
+        indexes
     }
 
     /// Whether the purge is not confirmed, and waiting will not change that.
@@ -629,19 +671,19 @@ impl Grant {
 
     /// Records that the holder dropped the keys and cells of these selectors. The purge is
     /// confirmed once all ended selectors are dropped.
-    pub(crate) fn purged(&mut self, tx: &mut Tx<'_>, places: &[u16]) {
-        for place in places {
-            if let Some(lent) = self.selectors.get_mut(usize::from(*place)) {
+    pub(crate) fn purged(&mut self, tx: &mut Tx<'_>, indexes: &[u16]) {
+        for index in indexes {
+            if let Some(lent) = self.selectors.get_mut(usize::from(*index)) {
                 lent.purged = true;
             }
         }
 
-        let over = self.ended.is_some();
-        let all = self
+        let is_all_purged = self
             .selectors
             .iter()
-            .all(|lent| lent.purged || !(over || lent.taken_back.is_some()));
-        if all && self.purge == Purge::Awaited {
+            .filter(|lent| self.ended.is_some() || lent.taken_back.is_some())
+            .all(|lent| lent.purged);
+        if is_all_purged && self.purge == Purge::Awaited {
             self.purge = Purge::Confirmed;
             self.purged_at = Some(tx.wall());
         }

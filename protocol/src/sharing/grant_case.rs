@@ -85,13 +85,8 @@ impl Case for Grant {
             .head
             .is_some_and(|head| head.at >= end)
         {
-            holding::drop_all(
-                tx,
-                peer,
-                &mut self,
-                Ended::Expired { at: end },
-                Announce::Tell,
-            )?;
+            let ended = Ended::Expired { at: end };
+            holding::drop_all(tx, peer, &mut self, ended, Announce::Tell)?;
         } else {
             // Our clock alone cannot end it for good. The lender's next head confirms the end.
             tx.put(&Key::overdue(peer.id, end, self.id), &PeerRef(peer.id));
@@ -100,13 +95,11 @@ impl Case for Grant {
     }
 
     fn state(&self) -> Vec<(u16, u32)> {
-        let epoch = |place: u16| {
-            (
-                place,
-                self.selectors[usize::from(place)].epoch.min(EPOCH_MAX),
-            )
-        };
-        self.live_selectors().into_iter().map(epoch).collect()
+        let epoch = |index: u16| self.selectors[usize::from(index)].epoch.min(EPOCH_MAX);
+        self.live_selectors()
+            .into_iter()
+            .map(|index| (index, epoch(index)))
+            .collect()
     }
 
     /// A restored asker keeps the answered ask open until the grant reaches it again.
@@ -129,17 +122,18 @@ impl Case for Grant {
         peer: &Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        let live = theirs.map_or(&[][..], |open| &open.state);
+        let listed = theirs.map_or(&[][..], |open| &open.state);
         match (self.direction, self.is_over()) {
-            (Direction::Held, false) => Ok(holding::resumed(tx, peer, &mut self, live, tx.wall())?),
-            (Direction::Held, true) => {
-                theirs.map_or(Ok(()), |_| give_back::repeat(tx, peer, &self))
+            (Direction::Held, false) => {
+                Ok(holding::resumed(tx, peer, &mut self, listed, tx.wall())?)
             }
+            (Direction::Held, true) if theirs.is_some() => give_back::repeat(tx, peer, &self),
+            (Direction::Held, true) => Ok(()),
             (Direction::Given, false) => {
-                resume_lending(tx, peer, &mut self, live)?;
-                ask_for_purge(tx, peer, &mut self, live)
+                resume_lending(tx, peer, &mut self, listed)?;
+                ask_for_purge(tx, peer, &mut self, listed)
             }
-            (Direction::Given, true) => ask_for_purge(tx, peer, &mut self, live),
+            (Direction::Given, true) => ask_for_purge(tx, peer, &mut self, listed),
         }
     }
 
@@ -149,29 +143,31 @@ impl Case for Grant {
     }
 }
 
-/// `live` holds the selectors and epochs that the holder lists. It is empty if the holder does not
-/// know the grant.
+/// Continues a grant of ours after either side was restored.
+///
+/// `listed` holds the selectors and epochs that the holder lists. It is empty if the holder does
+/// not know the grant.
 fn resume_lending(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     grant: &mut Grant,
-    live: &[(u16, u32)],
+    listed: &[(u16, u32)],
 ) -> StepResult<()> {
-    for (place, epoch) in live {
-        if let Some(lent) = grant.selectors.get_mut(usize::from(*place)) {
+    for (index, epoch) in listed {
+        if let Some(lent) = grant.selectors.get_mut(usize::from(*index)) {
             lent.epoch = lent.epoch.max((*epoch).min(EPOCH_MAX));
         }
     }
 
     if matches!(relationship.state, PeerState::Restored | PeerState::Closed) {
         // A selector that the holder does not list was revoked after the backup, or never arrived.
-        let gone = unstated(grant.live_selectors(), live);
+        let gone = unstated(grant.live_selectors(), listed);
         if !gone.is_empty() {
             take_back(tx, relationship, grant, &gone)?;
             grant.lost.extend(gone);
         }
     } else {
-        if live.is_empty() {
+        if listed.is_empty() {
             lend_again(tx, relationship, grant)?;
         }
         resend_values(tx, relationship, grant)?;
@@ -187,28 +183,25 @@ fn ask_for_purge(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     grant: &mut Grant,
-    live: &[(u16, u32)],
+    listed: &[(u16, u32)],
 ) -> StepResult<()> {
-    let selectors = unstated(grant.awaited(), live);
+    let selectors = unstated(grant.awaited(), listed);
     if grant.purge == Purge::Awaited && !selectors.is_empty() {
         grant.lost.extend(&selectors);
         grant.save(tx);
-        log::append(
-            tx,
-            relationship,
-            &Revoked {
-                grant: grant.id,
-                selectors,
-            },
-            None,
-        )?;
+        let body = Revoked {
+            grant: grant.id,
+            selectors,
+        };
+        log::append(tx, relationship, &body, None)?;
     }
     Ok(())
 }
 
-fn unstated(mut places: Vec<u16>, live: &[(u16, u32)]) -> Vec<u16> {
-    places.retain(|place| live.iter().all(|(other, _)| other != place));
-    places
+/// The indexes that the peer does not list.
+fn unstated(mut indexes: Vec<u16>, listed: &[(u16, u32)]) -> Vec<u16> {
+    indexes.retain(|index| listed.iter().all(|(other, _)| other != index));
+    indexes
 }
 
 /// Resends a grant that the holder lost. Its keys are placeholders, and the real ones follow.
@@ -233,18 +226,14 @@ fn lend_again(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -
     }
 
     let live = grant.live_selectors();
-    let places = (0..).take(grant.selectors.len());
-    let selectors: Vec<u16> = places.filter(|place| !live.contains(place)).collect();
+    let indexes = (0..).take(grant.selectors.len());
+    let selectors: Vec<u16> = indexes.filter(|index| !live.contains(index)).collect();
     if !selectors.is_empty() {
-        log::append(
-            tx,
-            relationship,
-            &Revoked {
-                grant: grant.id,
-                selectors,
-            },
-            None,
-        )?;
+        let body = Revoked {
+            grant: grant.id,
+            selectors,
+        };
+        log::append(tx, relationship, &body, None)?;
     }
 
     grant.save(tx);
@@ -261,10 +250,10 @@ pub(crate) fn resend_values(
     if grant.mode == Mode::Reference || !grant.is_active(tx.wall()) {
         return Ok(());
     }
-    let places = next_epoch(tx, relationship, grant)?;
+    let indexes = next_epoch(tx, relationship, grant)?;
     grant.backfill.clear();
-    for place in places {
-        delivery::due_from_the_start(tx, grant, place);
+    for index in indexes {
+        delivery::due_from_the_start(tx, grant, index);
     }
     grant.save(tx);
     Ok(())

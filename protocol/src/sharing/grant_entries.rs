@@ -28,21 +28,20 @@ impl EntryHandler for Granted {
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
-        Ok(
-            (!tx.has(&Key::device(peer.id))? && Grant::find(tx, peer.id, self.grant)?.is_none())
-                .then_some(()),
-        )
+        let is_allowed =
+            !tx.has(&Key::device(peer.id))? && Grant::find(tx, peer.id, self.grant)?.is_none();
+        Ok(is_allowed.then_some(()))
     }
 
     fn apply(
-        said: &Authorized<Self>,
+        entry: &Authorized<Self>,
         (): (),
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        holding::granted(tx, peer, said)?;
-        if said.body().mode == Mode::Give {
-            give_back::refuse_unwanted(tx, peer, said.body().grant)?;
+        holding::granted(tx, peer, entry)?;
+        if entry.body().mode == Mode::Give {
+            give_back::refuse_unwanted(tx, peer, entry.body().grant)?;
         }
         Ok(())
     }
@@ -71,19 +70,19 @@ impl EntryHandler for KeysChanged {
     }
 
     fn apply(
-        said: &Authorized<Self>,
+        entry: &Authorized<Self>,
         mut grant: Grant,
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        holding::keys(tx, peer, &mut grant, said)
+        holding::keys(tx, peer, &mut grant, entry)
     }
 
     fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
         names.of_grant(
             "log-keys",
             self.grant,
-            self.keys.iter().map(|(place, _)| *place),
+            self.keys.iter().map(|(index, _)| *index),
         )
     }
 
@@ -102,19 +101,19 @@ impl EntryHandler for Cells {
     }
 
     fn apply(
-        said: &Authorized<Self>,
+        entry: &Authorized<Self>,
         mut grant: Grant,
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        holding::cells(tx, peer, &mut grant, said)
+        holding::cells(tx, peer, &mut grant, entry)
     }
 
     fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
-        let places: BTreeSet<u16> = self.cells.iter().map(|cell| cell.selector).collect();
+        let indexes: BTreeSet<u16> = self.cells.iter().map(|cell| cell.selector).collect();
         let gone = self.cells.iter().filter(|cell| cell.gone).count();
         Ok(names
-            .of_grant("log-cells", self.grant, places)?
+            .of_grant("log-cells", self.grant, indexes)?
             .fact("count", self.cells.len() - gone)
             .fact("gone", gone))
     }
@@ -138,15 +137,15 @@ impl EntryHandler for Revoked {
     }
 
     fn apply(
-        said: &Authorized<Self>,
+        entry: &Authorized<Self>,
         grant: Option<Grant>,
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
         if let Some(mut grant) = grant {
-            return holding::revoked(tx, peer, &mut grant, said);
+            return holding::revoked(tx, peer, &mut grant, entry);
         }
-        let Self { grant, selectors } = said.body().clone();
+        let Self { grant, selectors } = entry.body().clone();
         log::append(tx, peer, &Purged::Selectors { grant, selectors }, None).map(drop)
     }
 
@@ -174,23 +173,23 @@ impl EntryHandler for Purged {
     }
 
     fn apply(
-        said: &Authorized<Self>,
+        entry: &Authorized<Self>,
         mut grant: Grant,
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        if let Self::Selectors { selectors, .. } = said.body() {
-            expiry::ended_there(tx, peer, &mut grant, (selectors, said.at()))?;
+        if let Self::Selectors { selectors, .. } = entry.body() {
+            expiry::ended_there(tx, peer, &mut grant, (selectors, entry.at()))?;
             end_what_was_dropped(tx, peer, &mut grant, selectors)?;
             grant.purged(tx, selectors);
         }
-        grant_history::of_purge(tx, peer, &grant, said.at());
+        grant_history::of_purge(tx, peer, &grant, entry.at());
         Ok(())
     }
 
     fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
         match self {
-            // An older copy of a home hears of loans that it does not know.
+            // A home that was restored from an older backup receives purges of unknown grants.
             Self::Selectors { grant, .. } if names.case::<Grant>(*grant)?.is_none() => {
                 Ok(LogLine::new("log-purged-unknown"))
             }
@@ -198,35 +197,36 @@ impl EntryHandler for Purged {
                 names.of_grant("log-purged", *grant, selectors.iter().copied())
             }
             Self::Cells { grant, cells } => {
-                let places = cells.iter().map(|cell| cell.selector);
+                let indexes = cells.iter().map(|cell| cell.selector);
                 Ok(names
-                    .of_grant("log-purged-cells", *grant, places)?
+                    .of_grant("log-purged-cells", *grant, indexes)?
                     .fact("count", cells.len()))
             }
         }
     }
 
     fn concerns(&self, grant: GrantId) -> bool {
-        matches!(self, Self::Selectors { grant: named, .. } | Self::Cells { grant: named, .. } if *named == grant)
+        let (Self::Selectors { grant: id, .. } | Self::Cells { grant: id, .. }) = self;
+        *id == grant
     }
 }
 
 /// Ends the selectors that a holder has dropped while we still lend them. Another copy of our home
-/// took them back.
+/// revoked them.
 fn end_what_was_dropped(
     tx: &mut Tx<'_>,
     peer: &Relationship,
     grant: &mut Grant,
     dropped: &[u16],
 ) -> StepResult<()> {
-    let mut places = grant.live_selectors();
-    places.retain(|place| dropped.contains(place));
-    if grant.ended.is_some() || places.is_empty() {
+    let mut indexes = grant.live_selectors();
+    indexes.retain(|index| dropped.contains(index));
+    if grant.ended.is_some() || indexes.is_empty() {
         return Ok(());
     }
 
-    stop_lending(tx, peer, grant, &places)?;
-    let places = places.into_iter().map(usize::from).collect();
-    grant_history::of_selectors(tx, peer, "revoked", grant, &places, tx.wall());
+    stop_lending(tx, peer, grant, &indexes)?;
+    let indexes = indexes.into_iter().map(usize::from).collect();
+    grant_history::of_selectors(tx, peer, "revoked", grant, &indexes, tx.wall());
     Ok(())
 }

@@ -16,6 +16,7 @@ use crate::{
     },
 };
 
+/// Emits a watch event about all selectors of a grant.
 pub(crate) fn of_grant(
     tx: &mut Tx<'_>,
     peer: &Relationship,
@@ -23,27 +24,22 @@ pub(crate) fn of_grant(
     grant: &Grant,
     at: Timestamp,
 ) {
-    of_selectors(
-        tx,
-        peer,
-        event,
-        grant,
-        &(0..grant.selectors.len()).collect(),
-        at,
-    );
+    let indexes = (0..grant.selectors.len()).collect();
+    of_selectors(tx, peer, event, grant, &indexes, at);
 }
 
+/// Emits a watch event about some selectors of a grant.
 pub(crate) fn of_selectors(
     tx: &mut Tx<'_>,
     peer: &Relationship,
     event: &'static str,
     grant: &Grant,
-    places: &BTreeSet<usize>,
+    indexes: &BTreeSet<usize>,
     at: Timestamp,
 ) {
-    let selectors = places
+    let selectors = indexes
         .iter()
-        .filter_map(|place| Some(grant.selectors.get(*place)?.selector.text()))
+        .filter_map(|index| Some(grant.selectors.get(*index)?.selector.text()))
         .collect();
     let peer = Some(peer.petname.clone());
     let grant = Some(grant.shown.to_string());
@@ -61,38 +57,40 @@ impl Names<'_, '_> {
         &self,
         id: &'static str,
         grant: GrantId,
-        places: impl IntoIterator<Item = u16>,
+        indexes: impl IntoIterator<Item = u16>,
     ) -> StoreResult<LogLine> {
         let row = self.case::<Grant>(grant)?;
-        let selectors = places
+        let selectors = indexes
             .into_iter()
-            .filter_map(|place| Some(&row.as_ref()?.lent(place)?.selector));
-        Ok(LogLine {
-            grant: Some(grant),
-            ..LogLine::new(id)
-        }
-        .selectors(selectors))
+            .filter_map(|index| Some(&row.as_ref()?.lent(index)?.selector));
+        let mut line = LogLine::new(id);
+        line.grant = Some(grant);
+        Ok(line.selectors(selectors))
     }
 
     /// A line about selectors of several grants, each named once. It names the grant if there is
     /// just one.
-    pub fn of_grants(&self, id: &'static str, places: &[(GrantId, u16)]) -> StoreResult<LogLine> {
+    pub fn of_grants(
+        &self,
+        id: &'static str,
+        selectors: &[(GrantId, u16)],
+    ) -> StoreResult<LogLine> {
         let mut line = LogLine::new(id);
         let mut rows = BTreeMap::new();
-        let mut named = BTreeSet::new();
-        for (grant, place) in places.iter().filter(|place| named.insert(**place)) {
+        let mut seen = BTreeSet::new();
+        for (grant, index) in selectors.iter().filter(|index| seen.insert(**index)) {
             if !rows.contains_key(grant) {
                 rows.insert(grant, self.case::<Grant>(*grant)?);
             }
-            let lent = rows[grant].as_ref().and_then(|row| row.lent(*place));
+            let lent = rows[grant].as_ref().and_then(|row| row.lent(*index));
             line.selectors
                 .extend(lent.map(|lent| lent.selector.to_string()));
         }
 
-        line.grant = places
+        line.grant = selectors
             .first()
             .map(|(grant, _)| *grant)
-            .filter(|first| places.iter().all(|(grant, _)| grant == first));
+            .filter(|first| selectors.iter().all(|(grant, _)| grant == first));
         Ok(line)
     }
 }

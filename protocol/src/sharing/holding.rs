@@ -4,13 +4,15 @@
 use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};
 
 use allod_crypto::SecretKey;
+use serde_bytes::ByteBuf;
 
 use crate::{
     model::{
         codec::Coded,
         limits::{EPOCH_MAX, LEASE_MAX, LEASE_MIN},
-        path::Selector,
+        path::{FieldPath, Selector},
         time::Timestamp,
+        value::Value,
     },
     peer::{
         budget::{self, Budget},
@@ -38,7 +40,7 @@ use crate::{
         tx::{Misbehaviour, StepResult, Tx},
     },
     wire::{
-        body::{Cells, CellsPayload, Granted, KeysChanged, KeysPayload, Purged, Revoked},
+        body::{CellRef, Cells, CellsPayload, Granted, KeysChanged, KeysPayload, Purged, Revoked},
         recall::SpentSweeps,
     },
 };
@@ -51,63 +53,70 @@ const FREE_KEYS: usize = 2;
 pub fn granted(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
-    order: &Authorized<Granted>,
+    entry: &Authorized<Granted>,
 ) -> StepResult<()> {
-    let body = order.body();
+    let body = entry.body();
     if body.mode == Mode::Give && relationship.their_profile.kind != NodeKind::Vendor {
         return Ok(());
     }
-    let SpentSweeps(earlier_sweeps) = order.extras().get().unwrap_or_default();
-    sweeps::spend(tx, relationship.id, &earlier_sweeps)?;
-    let named = recipients::heard(order.extras().get(), &body.selectors);
-    let weight = budget::weight(&body.selectors, &[]) + recipients::weight(&named);
+
+    let SpentSweeps(spent) = entry.extras().get().unwrap_or_default();
+    sweeps::spend(tx, relationship.id, &spent)?;
+
+    let listed_recipients = recipients::heard(entry.extras().get(), &body.selectors);
+    let weight = budget::weight(&body.selectors, &[]) + recipients::weight(&listed_recipients);
     let Some(position) = Budget::TheirGrants.charge(tx, relationship, weight)? else {
         return Ok(());
     };
-    let [least, most] = [LEASE_MIN, LEASE_MAX].map(|lease| lease.as_secs() * 1_000);
-    let lease_ms = body.lease_ms.map(|lease| lease.clamp(least, most));
-    let mut grant = Grant::new(
-        relationship.id,
-        Direction::Held,
-        Granted {
-            lease_ms,
-            ..body.clone()
-        },
-    );
+
+    let min_lease_ms = LEASE_MIN.as_secs() * 1_000;
+    let max_lease_ms = LEASE_MAX.as_secs() * 1_000;
+    let mut grant = Grant::new(relationship.id, Direction::Held, body.clone());
+    grant.lease_ms = body
+        .lease_ms
+        .map(|lease| lease.clamp(min_lease_ms, max_lease_ms));
     grant.order = position;
-    grant.recipients = named;
-    if let Some(payload) = order.payload() {
-        let payload = KeysPayload::decode(payload).map_err(|_| Misbehaviour::Malformed)?;
-        if payload.keys.len() != grant.selectors.len() {
-            return Err(Misbehaviour::Malformed.into());
-        }
-        for (place, key) in (0..).zip(&payload.keys) {
-            tx.put(
-                &Key::field_key(grant.scoped(), place, 0),
-                &FieldKeyRow(StoredKey::from_bytes(key)),
-            );
-        }
+    grant.recipients = listed_recipients;
+
+    if let Some(payload) = entry.payload() {
+        store_first_keys(tx, &grant, payload)?;
     }
-    for (place, lent) in (0..).zip(&grant.selectors) {
+
+    for (index, lent) in (0..).zip(&grant.selectors) {
         let tag = tx.selector_tag(&lent.selector);
         tx.put(
             &Key::readable(relationship.id, tag, grant.id),
-            &Readable(place),
+            &Readable(index),
         );
     }
+
     grant.begin(tx)?;
     tell_feed(tx, &grant, ActivityKind::Lent, &grant.live_selectors())?;
     if let Some(ask) = grant.ask {
         ask::answered_by(tx, relationship, ask, &grant)?;
     }
-    grant_history::of_grant(tx, relationship, "granted", &grant, order.at());
+
+    grant_history::of_grant(tx, relationship, "granted", &grant, entry.at());
 
     if grant.mode != Mode::Give
-        && let Some(swept_at) =
-            sweeps::overtaken_at(tx, relationship.id, order.at(), &earlier_sweeps)?
+        && let Some(swept_at) = sweeps::overtaken_at(tx, relationship.id, entry.at(), &spent)?
     {
-        let places = grant.live_selectors();
-        end_selectors(tx, relationship, &mut grant, &places, swept_at)?;
+        let indexes = grant.live_selectors();
+        end_selectors(tx, relationship, &mut grant, &indexes, swept_at)?;
+    }
+    Ok(())
+}
+
+/// Stores the keys of epoch 0, of which the payload must have one for each selector.
+fn store_first_keys(tx: &mut Tx<'_>, grant: &Grant, payload: &[u8]) -> StepResult<()> {
+    let payload = KeysPayload::decode(payload).map_err(|_| Misbehaviour::Malformed)?;
+    if payload.keys.len() != grant.selectors.len() {
+        return Err(Misbehaviour::Malformed.into());
+    }
+
+    for (index, key) in (0..).zip(&payload.keys) {
+        let row = FieldKeyRow(StoredKey::from_bytes(key));
+        tx.put(&Key::field_key(grant.scoped(), index, 0), &row);
     }
     Ok(())
 }
@@ -116,18 +125,19 @@ pub fn granted(
 fn tell_feed(
     tx: &mut Tx<'_>,
     grant: &Grant,
-    deed: ActivityKind,
-    places: &[u16],
+    kind: ActivityKind,
+    indexes: &[u16],
 ) -> StoreResult<()> {
-    if places.is_empty() || grant.mode == Mode::Give {
+    if indexes.is_empty() || grant.mode == Mode::Give {
         return Ok(());
     }
-    let lent = indices(places)
+    let lent = indices(indexes)
         .into_iter()
-        .map(|place| grant.selectors[place].selector.clone());
-    feed::did(tx, grant.relationship, deed, lent.collect())
+        .map(|index| grant.selectors[index].selector.clone());
+    feed::did(tx, grant.relationship, kind, lent.collect())
 }
 
+/// The index that a selector has in a held grant. Reads find their grants through these rows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub(crate) struct Readable(pub(crate) u16);
 
@@ -138,37 +148,50 @@ pub fn keys(
     tx: &mut Tx<'_>,
     peer: &Relationship,
     grant: &mut Grant,
-    order: &Authorized<KeysChanged>,
+    entry: &Authorized<KeysChanged>,
 ) -> StepResult<()> {
-    let Some(payload) = order.payload() else {
+    let Some(payload) = entry.payload() else {
         return Ok(());
     };
+
     let payload = KeysPayload::decode(payload).map_err(|_| Misbehaviour::Malformed)?;
-    if payload.keys.len() != order.body().keys.len() {
+    if payload.keys.len() != entry.body().keys.len() {
         return Err(Misbehaviour::Malformed.into());
     }
-    for ((place, epoch), key) in order.body().keys.iter().zip(&payload.keys) {
-        let Some(lent) = grant.selectors.get_mut(usize::from(*place)) else {
+
+    for ((index, epoch), key) in entry.body().keys.iter().zip(&payload.keys) {
+        let Some(lent) = grant.selectors.get_mut(usize::from(*index)) else {
             return Err(Misbehaviour::Malformed.into());
         };
+
         let is_newest = (lent.epoch..=EPOCH_MAX).contains(epoch);
         if lent.taken_back.is_none() && grant.ended.is_none() && is_newest {
             lent.epoch = *epoch;
-            let row = Key::field_key(grant.scoped(), *place, *epoch);
+            let row = Key::field_key(grant.scoped(), *index, *epoch);
             // A stored key is never replaced, or the cells under it would look like damage.
-            if !tx.has(&row)?
-                && (tx.count_up_to(&Key::field_keys_of(grant.scoped(), *place), FREE_KEYS)?
-                    < FREE_KEYS
-                    || Budget::SpareKeys
-                        .charge(tx, peer, budget::SELECTOR_BYTES)?
-                        .is_some())
-            {
+            if !tx.has(&row)? && charge_for_key(tx, peer, grant, *index)? {
                 tx.put(&row, &FieldKeyRow(StoredKey::from_bytes(key)));
             }
         }
     }
+
     grant.save(tx);
     Ok(())
+}
+
+/// Returns whether another key of this selector may be stored. Beyond [`FREE_KEYS`], each is
+/// charged to the peer's budget.
+fn charge_for_key(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    grant: &Grant,
+    index: u16,
+) -> StepResult<bool> {
+    let stored = tx.count_up_to(&Key::field_keys_of(grant.scoped(), index), FREE_KEYS)?;
+    Ok(stored < FREE_KEYS
+        || Budget::SpareKeys
+            .charge(tx, peer, budget::SELECTOR_BYTES)?
+            .is_some())
 }
 
 /// Stores the cells that are newer than ours. Each must decrypt for exactly its granted selector
@@ -177,132 +200,31 @@ pub fn cells(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     grant: &mut Grant,
-    order: &Authorized<Cells>,
+    entry: &Authorized<Cells>,
 ) -> StepResult<()> {
     if grant.ended.is_some() {
         return Ok(());
     }
-    let payload = match order.payload() {
-        Some(payload) => {
-            CellsPayload::decode(payload)
-                .map_err(|_| Misbehaviour::Malformed)?
-                .cells
-        }
-        None => Vec::new(),
-    };
-    let dropped = order.payload().is_none();
-    let expected = order.body().cells.iter().filter(|cell| !cell.gone).count();
-    if !dropped && payload.len() != expected {
-        return Err(Misbehaviour::Malformed.into());
+
+    let mut sealed_cells = decode_sealed_cells(entry)?.into_iter();
+    let mut incoming = IncomingCells::default();
+    for cell in &entry.body().cells {
+        let sealed = if cell.gone { None } else { sealed_cells.next() };
+        incoming.receive(tx, relationship, grant, cell, sealed)?;
     }
-    let mut sealed = payload.into_iter();
-    let mut keys: BTreeMap<(u16, u32), Option<SecretKey>> = BTreeMap::new();
-    let mut gone = Vec::new();
-    let mut given = Vec::new();
-    let mut replaced = Vec::new();
-    for cell in &order.body().cells {
-        let arrived = if cell.gone {
-            None
-        } else {
-            sealed.next().map(serde_bytes::ByteBuf::into_vec)
-        };
-        let Some(lent) = grant.still_lent(cell.selector) else {
-            continue;
-        };
-        if cell.record.is_some() != matches!(lent.selector, Selector::Column { .. }) {
-            continue;
-        }
-        let selector = lent.selector.clone();
-        let newest_epoch = lent.epoch;
-        let key = Key::cell(grant.scoped(), cell.selector, cell.record);
-        let held = match tx.get_raw(&key)? {
-            Some(stored) => Some(HeldCell::read(&stored)?.age()),
-            None => None,
-        };
-        // A restored lender reuses earlier version numbers under a later epoch, so the epoch is
-        // compared first.
-        let age = (cell.epoch, cell.version);
-        if cell.gone {
-            if held.is_some_and(|held| held <= age) {
-                tx.delete(&key);
-                if cell.record.is_none() {
-                    destroy_keys(tx, grant.scoped(), &[cell.selector])?;
-                    keys.retain(|(selector, _), _| *selector != cell.selector);
-                }
-                gone.push(cell.clone());
-            }
-            continue;
-        }
-        let newer =
-            held.is_none_or(|held| held.0 < cell.epoch || held < age && grant.mode == Mode::Follow);
-        // Keys of older epochs may be about to be destroyed, which would orphan a cell under one.
-        if !newer || cell.epoch < newest_epoch {
-            continue;
-        }
-        let Some(sealed) = arrived else {
-            continue;
-        };
-        let place = (cell.selector, cell.epoch);
-        if let Entry::Vacant(unknown) = keys.entry(place) {
-            unknown.insert(field_key(tx, grant.scoped(), place.0, place.1)?);
-        }
-        let Some(Some(field_key)) = keys.get(&place) else {
-            continue;
-        };
-        let bound_to = grant.cell_place(relationship, cell.selector, cell.record, age);
-        let content = open_cell(field_key, &bound_to, &sealed).ok_or(Misbehaviour::Forged)?;
-        if grant.mode == Mode::Give {
-            // No cell is stored, so nothing that drops cells can take a gift away.
-            given.push((
-                gift::path_of(relationship, &selector, cell.record),
-                content.value,
-            ));
-        } else {
-            // A later epoch may bring the same value again.
-            replaced.extend(
-                held.filter(|held| held.0 == cell.epoch)
-                    .map(|_| cell.selector),
-            );
-            let held = HeldCell {
-                version: cell.version,
-                epoch: cell.epoch,
-                received: tx.wall(),
-                sealed: &sealed,
-            };
-            tx.put_raw(&key, held.encode());
-        }
-        if cell.record.is_none() {
-            destroy_older_keys(tx, grant.scoped(), cell.selector, cell.epoch)?;
-            keys.retain(|(selector, epoch), _| *selector != cell.selector || *epoch >= cell.epoch);
-        }
-        grant.delivered_through = grant.delivered_through.max(cell.version);
-    }
-    gift::keep(tx, relationship, grant, given)?;
-    grant.last_delivery = Some(order.at());
+
+    gift::keep(tx, relationship, grant, incoming.given)?;
+    grant.last_delivery = Some(entry.at());
     grant.save(tx);
+
     feed::moved(tx, relationship.id)?;
-    tell_feed(tx, grant, ActivityKind::Changed, &replaced)?;
-    if !gone.is_empty() {
-        let places = Vec::from_iter(gone.iter().map(|cell| cell.selector));
-        tell_feed(tx, grant, ActivityKind::Removed, &places)?;
-        downloads::ended(tx, grant, &places)?;
-        // The keys of removed single fields remain in the store's old bytes, sealed with the key of
-        // the grant's bucket.
-        if gone.iter().any(|cell| cell.record.is_none()) {
-            Job::reseal(tx, grant.id.as_bytes()[0])?;
-        }
-        systems::confirm_purge(
-            tx,
-            relationship,
-            Purged::Cells {
-                grant: grant.id,
-                cells: gone,
-            },
-        )?;
+    tell_feed(tx, grant, ActivityKind::Changed, &incoming.replaced)?;
+    if !incoming.removed.is_empty() {
+        purge_removed(tx, relationship, grant, incoming.removed)?;
     }
-    let changed = order
-        .body()
-        .cells
+
+    let cells = &entry.body().cells;
+    let changed = cells
         .iter()
         .map(|cell| usize::from(cell.selector))
         .collect();
@@ -312,8 +234,162 @@ pub fn cells(
         "field_changed",
         grant,
         &changed,
-        order.at(),
+        entry.at(),
     );
+    Ok(())
+}
+
+/// The sealed cells of an entry, one for each reference that is not a removal. There are none if
+/// the lender has dropped the payload.
+fn decode_sealed_cells(entry: &Authorized<Cells>) -> Result<Vec<ByteBuf>, Misbehaviour> {
+    let Some(payload) = entry.payload() else {
+        return Ok(Vec::new());
+    };
+
+    let payload = CellsPayload::decode(payload).map_err(|_| Misbehaviour::Malformed)?;
+    let expected = entry.body().cells.iter().filter(|cell| !cell.gone).count();
+    if payload.cells.len() != expected {
+        return Err(Misbehaviour::Malformed);
+    }
+    Ok(payload.cells)
+}
+
+/// What the cells of one entry have changed so far.
+#[derive(Default)]
+struct IncomingCells {
+    /// Cached field keys, by selector index and epoch.
+    keys: BTreeMap<(u16, u32), Option<SecretKey>>,
+    /// The cells that were deleted.
+    removed: Vec<CellRef>,
+    /// The values of a gift, with their local paths.
+    given: Vec<(FieldPath, Value)>,
+    /// The indexes of the selectors under which a value changed.
+    replaced: Vec<u16>,
+}
+
+impl IncomingCells {
+    /// Applies one cell or removal, unless its selector has ended or we hold something newer.
+    fn receive(
+        &mut self,
+        tx: &mut Tx<'_>,
+        relationship: &Relationship,
+        grant: &mut Grant,
+        cell: &CellRef,
+        sealed: Option<ByteBuf>,
+    ) -> StepResult<()> {
+        let Some(lent) = grant.still_lent(cell.selector) else {
+            return Ok(());
+        };
+        if cell.record.is_some() != matches!(lent.selector, Selector::Column { .. }) {
+            return Ok(());
+        }
+
+        // A restored lender reuses earlier version numbers under a later epoch, so the epoch is
+        // compared first.
+        let age = (cell.epoch, cell.version);
+        let key = Key::cell(grant.scoped(), cell.selector, cell.record);
+        let held = match tx.get_raw(&key)? {
+            Some(stored) => Some(HeldCell::read(&stored)?.age()),
+            None => None,
+        };
+        if cell.gone {
+            if held.is_some_and(|held| held <= age) {
+                self.remove(tx, grant, cell)?;
+            }
+            return Ok(());
+        }
+
+        let is_newer = held.is_none_or(|(epoch, version)| {
+            epoch < cell.epoch || ((epoch, version) < age && grant.mode == Mode::Follow)
+        });
+        // Keys of older epochs may be about to be destroyed, which would orphan a cell under one.
+        if !is_newer || cell.epoch < lent.epoch {
+            return Ok(());
+        }
+        let Some(sealed) = sealed else { return Ok(()) };
+        let Some(field_key) = self.load_key(tx, grant, cell)? else {
+            return Ok(());
+        };
+
+        let binding = grant.cell_place(relationship, cell.selector, cell.record, age);
+        let content = open_cell(field_key, &binding, &sealed).ok_or(Misbehaviour::Forged)?;
+        if grant.mode == Mode::Give {
+            // No cell is stored, so nothing that drops cells can take a gift away.
+            let path = gift::path_of(relationship, &lent.selector, cell.record);
+            self.given.push((path, content.value));
+        } else {
+            // A later epoch may bring the same value again.
+            if held.is_some_and(|(epoch, _)| epoch == cell.epoch) {
+                self.replaced.push(cell.selector);
+            }
+            let held = HeldCell {
+                version: cell.version,
+                epoch: cell.epoch,
+                received: tx.wall(),
+                sealed: &sealed,
+            };
+            tx.put_raw(&key, held.encode());
+        }
+
+        if cell.record.is_none() {
+            destroy_older_keys(tx, grant.scoped(), cell.selector, cell.epoch)?;
+            self.keys
+                .retain(|(selector, epoch), _| *selector != cell.selector || *epoch >= cell.epoch);
+        }
+        grant.delivered_through = grant.delivered_through.max(cell.version);
+        Ok(())
+    }
+
+    /// Deletes a cell. A single field's keys are destroyed with it.
+    fn remove(&mut self, tx: &mut Tx<'_>, grant: &Grant, cell: &CellRef) -> StoreResult<()> {
+        tx.delete(&Key::cell(grant.scoped(), cell.selector, cell.record));
+        if cell.record.is_none() {
+            destroy_keys(tx, grant.scoped(), &[cell.selector])?;
+            self.keys
+                .retain(|(selector, _), _| *selector != cell.selector);
+        }
+        self.removed.push(cell.clone());
+        Ok(())
+    }
+
+    fn load_key(
+        &mut self,
+        tx: &Tx<'_>,
+        grant: &Grant,
+        cell: &CellRef,
+    ) -> StoreResult<Option<&SecretKey>> {
+        let key = match self.keys.entry((cell.selector, cell.epoch)) {
+            Entry::Occupied(cached) => cached.into_mut(),
+            Entry::Vacant(slot) => {
+                slot.insert(field_key(tx, grant.scoped(), cell.selector, cell.epoch)?)
+            }
+        };
+        Ok(key.as_ref())
+    }
+}
+
+/// Erases the traces of deleted cells, and confirms their purge to the lender.
+fn purge_removed(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    grant: &Grant,
+    cells: Vec<CellRef>,
+) -> StepResult<()> {
+    let indexes: Vec<_> = cells.iter().map(|cell| cell.selector).collect();
+    tell_feed(tx, grant, ActivityKind::Removed, &indexes)?;
+    downloads::ended(tx, grant, &indexes)?;
+
+    // The keys of removed single fields remain in the store's old bytes, sealed with the key of the
+    // grant's bucket.
+    if cells.iter().any(|cell| cell.record.is_none()) {
+        Job::reseal(tx, grant.id.as_bytes()[0])?;
+    }
+
+    let purged = Purged::Cells {
+        grant: grant.id,
+        cells,
+    };
+    systems::confirm_purge(tx, relationship, purged)?;
     Ok(())
 }
 
@@ -323,72 +399,77 @@ pub fn revoked(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     grant: &mut Grant,
-    order: &Authorized<Revoked>,
+    entry: &Authorized<Revoked>,
 ) -> StepResult<()> {
-    let at = order.at();
-    let named = order.body().selectors.iter().copied();
-    let known: Vec<u16> = named.filter(|place| grant.lent(*place).is_some()).collect();
+    let at = entry.at();
+    let named = entry.body().selectors.iter().copied();
+    let known: Vec<u16> = named.filter(|index| grant.lent(*index).is_some()).collect();
     if known.is_empty() {
         return Err(Misbehaviour::Malformed.into());
     }
+
     // Repeating a revocation must cost us nothing.
-    let here = |place: &u16| grant.selectors[usize::from(*place)].taken_back.is_none();
-    let (places, selectors): (Vec<u16>, Vec<u16>) = known.into_iter().partition(here);
+    let is_live = |index: &u16| grant.selectors[usize::from(*index)].taken_back.is_none();
+    let (live, already_revoked): (Vec<u16>, Vec<u16>) = known.into_iter().partition(is_live);
     // After a restore the lender may have lost our `Purged`. It asks for it again by repeating the
     // revocation.
-    if !selectors.is_empty() && incarnation::is_resumed(tx, relationship)? {
-        Job::purge_again(tx, relationship.id, grant.id, selectors)?;
+    if !already_revoked.is_empty() && incarnation::is_resumed(tx, relationship)? {
+        Job::purge_again(tx, relationship.id, grant.id, already_revoked)?;
     }
-    Ok(end_selectors(tx, relationship, grant, &places, at)?)
+    Ok(end_selectors(tx, relationship, grant, &live, at)?)
 }
 
-/// Ends these selectors, which their lender has taken back.
+/// Ends these selectors, which their lender has revoked.
 pub(crate) fn end_selectors(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     grant: &mut Grant,
-    places: &[u16],
+    indexes: &[u16],
     at: Timestamp,
 ) -> StoreResult<()> {
-    if places.is_empty() {
+    if indexes.is_empty() {
         return Ok(());
     }
-    drop_selectors(tx, relationship, grant, places, at, Announce::Tell)?;
-    tell_feed(tx, grant, ActivityKind::TookBack, places)?;
+
+    drop_selectors(tx, relationship, grant, indexes, at, Announce::Tell)?;
+    tell_feed(tx, grant, ActivityKind::TookBack, indexes)?;
     if grant.live_selectors().is_empty() {
         grant.ended = Some(Ended::Revoked { at });
         forget_end(tx, grant);
     }
+
     grant.save(tx);
-    grant_history::of_selectors(tx, relationship, "revoked", grant, &indices(places), at);
+    grant_history::of_selectors(tx, relationship, "revoked", grant, &indices(indexes), at);
     Ok(())
 }
 
-fn indices(places: &[u16]) -> BTreeSet<usize> {
-    places.iter().copied().map(usize::from).collect()
+fn indices(indexes: &[u16]) -> BTreeSet<usize> {
+    indexes.iter().copied().map(usize::from).collect()
 }
 
+/// Marks selectors as revoked, destroys their keys, and starts the job that purges their cells.
 fn drop_selectors(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     grant: &mut Grant,
-    places: &[u16],
+    indexes: &[u16],
     at: Timestamp,
     announce: Announce,
 ) -> StoreResult<()> {
-    destroy_keys(tx, grant.scoped(), places)?;
-    for place in places {
-        grant.selectors[usize::from(*place)].taken_back = Some(at);
+    destroy_keys(tx, grant.scoped(), indexes)?;
+    for index in indexes {
+        grant.selectors[usize::from(*index)].taken_back = Some(at);
         // A single field's cell is deleted immediately. The job deletes columns over several steps.
-        tx.delete(&Key::cell(grant.scoped(), *place, None));
+        tx.delete(&Key::cell(grant.scoped(), *index, None));
     }
+
     grant.purge = Purge::Awaited;
-    downloads::ended(tx, grant, places)?;
+    downloads::ended(tx, grant, indexes)?;
     feed::moved(tx, relationship.id)?;
     Job::Purge {
         relationship: relationship.id,
         grant: grant.id,
-        selectors: places.to_vec(),
+        selectors: indexes.to_vec(),
         announce,
     }
     .start(tx);
@@ -404,16 +485,18 @@ pub(crate) fn drop_all(
     announce: Announce,
 ) -> StoreResult<()> {
     let (Ended::Revoked { at } | Ended::Expired { at }) = ended;
-    let places = grant.live_selectors();
-    if !places.is_empty() {
-        drop_selectors(tx, relationship, grant, &places, at, announce)?;
+    let indexes = grant.live_selectors();
+    if !indexes.is_empty() {
+        drop_selectors(tx, relationship, grant, &indexes, at, announce)?;
     }
+
     if matches!(ended, Ended::Expired { .. }) {
-        // The grant expired, so its selectors do not count as taken back.
-        for place in &places {
-            grant.selectors[usize::from(*place)].taken_back = None;
+        // The grant expired, so its selectors do not count as revoked.
+        for index in &indexes {
+            grant.selectors[usize::from(*index)].taken_back = None;
         }
     }
+
     grant.ended = Some(ended);
     forget_end(tx, grant);
     grant.save(tx);
@@ -426,35 +509,34 @@ pub(crate) fn resumed(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     grant: &mut Grant,
-    live: &[(u16, u32)],
+    listed: &[(u16, u32)],
     at: Timestamp,
 ) -> StoreResult<()> {
-    let goes_on = |place: &u16| live.iter().any(|(other, _)| other == place);
-    let (going, gone): (Vec<u16>, Vec<u16>) = grant.live_selectors().into_iter().partition(goes_on);
-    if going.is_empty() {
-        drop_all(
-            tx,
-            relationship,
-            grant,
-            Ended::Revoked { at },
-            Announce::Tell,
-        )?;
-    } else if !gone.is_empty() {
-        drop_selectors(tx, relationship, grant, &gone, at, Announce::Tell)?;
+    let is_listed = |index: &u16| listed.iter().any(|(other, _)| other == index);
+    let (continuing, unlisted): (Vec<u16>, Vec<u16>) =
+        grant.live_selectors().into_iter().partition(is_listed);
+    if continuing.is_empty() {
+        let ended = Ended::Revoked { at };
+        drop_all(tx, relationship, grant, ended, Announce::Tell)?;
+    } else if !unlisted.is_empty() {
+        drop_selectors(tx, relationship, grant, &unlisted, at, Announce::Tell)?;
         grant.save(tx);
     }
-    if !gone.is_empty() {
-        grant_history::of_selectors(tx, relationship, "revoked", grant, &indices(&gone), at);
+
+    if !unlisted.is_empty() {
+        grant_history::of_selectors(tx, relationship, "revoked", grant, &indices(&unlisted), at);
     }
-    if going.is_empty() || grant.mode == Mode::Reference {
+    if continuing.is_empty() || grant.mode == Mode::Reference {
         return Ok(());
     }
-    let mut below = Vec::with_capacity(going.len());
-    for place in going {
-        let lent = &mut grant.selectors[usize::from(place)];
+
+    let mut below = Vec::with_capacity(continuing.len());
+    for index in continuing {
+        let lent = &mut grant.selectors[usize::from(index)];
         lent.epoch = lent.epoch.saturating_add(1).min(EPOCH_MAX);
-        below.push((place, lent.epoch));
+        below.push((index, lent.epoch));
     }
+
     grant.save(tx);
     Job::DropOlder {
         grant: grant.scoped(),

@@ -1,6 +1,6 @@
 //! The lender's side of a new grant: checks its terms, makes its keys, and writes its entry.
 
-use allod_crypto::SecretKey;
+use allod_crypto::{SecretKey, Zeroizing};
 
 use crate::{
     model::{
@@ -46,42 +46,7 @@ use crate::{
 /// `StepError::Refused` if the terms are invalid, or a named field is missing or is about another
 /// peer.
 pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> StepResult<Grant> {
-    if relationship.doubts.paused_until.is_some() {
-        return Err(Refusal::PeerPaused {
-            peer: relationship.petname.clone(),
-        }
-        .into());
-    }
-
-    if tx.has(&Key::device(relationship.id))? {
-        return Err(Refusal::LendingToDevice {
-            peer: relationship.petname.clone(),
-        }
-        .into());
-    }
-
-    let platform = Platform::of(tx)?;
-    if platform == Platform::Phone && terms.mode == Mode::Reference {
-        return Err(Refusal::ReferenceOnPhone {}.into());
-    }
-
-    check_terms(&terms.selectors, terms.until, terms.lease, tx.wall())?;
-    crate::sharing::agent::check_terms(tx, relationship, &terms)?;
-    if terms.mode == Mode::Give && !about::is_companys(tx)? {
-        return Err(Refusal::OnlyCompaniesGive {}.into());
-    }
-
-    if names_an_answer(&terms.selectors)
-        && terms.mode != Mode::Once
-        && !Agent::is(tx, relationship)?
-    {
-        return Err(Refusal::AnswersOnce {}.into());
-    }
-
-    terms
-        .selectors
-        .iter()
-        .try_for_each(|selector| check_lendable(tx, Some(relationship.id), selector))?;
+    let platform = check_new_grant(tx, relationship, &terms)?;
     let lease = match (terms.mode, terms.lease) {
         (Mode::Follow, lease) => Some(lease.unwrap_or(platform.default_lease())),
         (Mode::Once | Mode::Reference | Mode::Give, None) => None,
@@ -93,25 +58,25 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> StepR
         }
     };
 
-    let agreement = terms.agreement.map_or_else(
-        || agreement_for(tx, relationship, &terms.purpose, terms.ask, None),
-        Ok,
-    )?;
-    let ask = terms
-        .ask
-        .map(|ask| Ask::find(tx, relationship.id, ask))
-        .transpose()?
-        .flatten();
-    let named = ask
-        .map(|ask| recipients::of_selectors(&ask.recipients, &terms.selectors))
-        .unwrap_or_default();
-    let agreement = match (agreement::is_built_in(&agreement), named.is_empty()) {
-        (true, true) => agreement::built_in(),
-        (true, false) => agreement::with_recipients(),
-        (false, _) => agreement,
+    let agreement = match terms.agreement {
+        Some(hash) => hash,
+        None => agreement_for(tx, relationship, &terms.purpose, terms.ask, None)?,
     };
-    let weight = budget::weight(&terms.selectors, &[]) + recipients::weight(&named);
+    let mut named = Vec::new();
+    if let Some(id) = terms.ask
+        && let Some(ask) = Ask::find(tx, relationship.id, id)?
+    {
+        named = recipients::of_selectors(&ask.recipients, &terms.selectors);
+    }
+    let agreement = if !agreement::is_built_in(&agreement) {
+        agreement
+    } else if named.is_empty() {
+        agreement::built_in()
+    } else {
+        agreement::with_recipients()
+    };
 
+    let weight = budget::weight(&terms.selectors, &[]) + recipients::weight(&named);
     if Budget::OurGrants
         .charge(tx, relationship, weight)?
         .is_none()
@@ -141,20 +106,9 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> StepR
     let mut grant = Grant::new(relationship.id, Direction::Given, body.clone());
     grant.recipients = named;
     grant.gifts_before = gift::count(tx)?;
-    let places = grant.live_selectors();
+    let indexes = grant.live_selectors();
 
-    let payload = (grant.mode != Mode::Reference).then(|| {
-        let mut keys = Vec::with_capacity(places.len());
-        for place in &places {
-            let key = SecretKey::random(tx.rng);
-            tx.put(
-                &Key::field_key(grant.scoped(), *place, 0),
-                &FieldKeyRow(StoredKey::keep(&key)),
-            );
-            keys.push(*key.expose());
-        }
-        keys_payload(keys)
-    });
+    let payload = (grant.mode != Mode::Reference).then(|| generate_keys(tx, &grant, &indexes));
     let keys = payload.as_ref().map(|payload| payload.as_slice());
     let extras = grant
         .extras()
@@ -164,14 +118,64 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> StepR
 
     if payload.is_some() {
         flight::note_flight(tx, relationship, &mut grant, sequence)?;
-        for place in places {
-            delivery::due_from_the_start(tx, &mut grant, place);
+        for index in indexes {
+            delivery::due_from_the_start(tx, &mut grant, index);
         }
     }
 
     grant.begin(tx)?;
     receipt::sign(tx, relationship, &grant)?;
     Ok(grant)
+}
+
+/// Refuses terms under which we may not lend to this peer. Returns our platform.
+fn check_new_grant(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+    terms: &Terms,
+) -> StepResult<Platform> {
+    if relationship.doubts.paused_until.is_some() {
+        let peer = relationship.petname.clone();
+        return Err(Refusal::PeerPaused { peer }.into());
+    }
+    if tx.has(&Key::device(relationship.id))? {
+        let peer = relationship.petname.clone();
+        return Err(Refusal::LendingToDevice { peer }.into());
+    }
+
+    let platform = Platform::of(tx)?;
+    if platform == Platform::Phone && terms.mode == Mode::Reference {
+        return Err(Refusal::ReferenceOnPhone {}.into());
+    }
+
+    check_terms(&terms.selectors, terms.until, terms.lease, tx.wall())?;
+    crate::sharing::agent::check_terms(tx, relationship, terms)?;
+    if terms.mode == Mode::Give && !about::is_companys(tx)? {
+        return Err(Refusal::OnlyCompaniesGive {}.into());
+    }
+    if names_an_answer(&terms.selectors)
+        && terms.mode != Mode::Once
+        && !Agent::is(tx, relationship)?
+    {
+        return Err(Refusal::AnswersOnce {}.into());
+    }
+
+    for selector in &terms.selectors {
+        check_lendable(tx, Some(relationship.id), selector)?;
+    }
+    Ok(platform)
+}
+
+/// Generates and stores the first key of each selector. Returns the keys as a payload.
+fn generate_keys(tx: &mut Tx<'_>, grant: &Grant, indexes: &[u16]) -> Zeroizing<Vec<u8>> {
+    let mut keys = Vec::with_capacity(indexes.len());
+    for index in indexes {
+        let key = SecretKey::random(tx.rng);
+        let row = FieldKeyRow(StoredKey::keep(&key));
+        tx.put(&Key::field_key(grant.scoped(), *index, 0), &row);
+        keys.push(*key.expose());
+    }
+    keys_payload(keys)
 }
 
 /// Moves computed answers into terms of their own, which lend them once, so that the rest can
@@ -190,7 +194,7 @@ pub(crate) fn split(
         .selectors
         .iter()
         .cloned()
-        .partition(|one| one.kind().is_computed());
+        .partition(|selector| selector.kind().is_computed());
     let answers = Terms {
         selectors: computed,
         mode: Mode::Once,
@@ -198,18 +202,18 @@ pub(crate) fn split(
         ..terms.clone()
     };
 
-    Ok(match (rest.is_empty(), terms.ask) {
-        (false, _) => (
-            Terms {
-                selectors: rest,
-                ..terms
-            },
-            Some(answers),
-        ),
+    if !rest.is_empty() {
+        let rest = Terms {
+            selectors: rest,
+            ..terms
+        };
+        Ok((rest, Some(answers)))
+    } else if terms.ask.is_some() {
         // The ask's mode was for the fields that were left out.
-        (true, Some(_)) => (answers, None),
-        (true, None) => (terms, None),
-    })
+        Ok((answers, None))
+    } else {
+        Ok((terms, None))
+    }
 }
 
 /// Refuses a named field that has no value, or that is about another peer.

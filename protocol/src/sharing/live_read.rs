@@ -2,6 +2,8 @@
 //!
 //! The holder asks for each value, and the lender answers under a one-time key.
 
+use allod_crypto::{SecretKey, Zeroizing};
+
 use crate::{
     model::{
         codec::Coded,
@@ -30,6 +32,9 @@ use crate::{
     wire::body::{Read, Served, ServedOutcome, ServedPayload},
 };
 
+/// How many records are read at a time in the search for a pseudonym.
+const RECORDS_PER_PAGE: usize = 500;
+
 impl EntryHandler for Read {
     type Row = Grant;
     const LINES: Lines = &[("log-read", &["selectors"])];
@@ -40,12 +45,12 @@ impl EntryHandler for Read {
     }
 
     fn apply(
-        said: &Authorized<Self>,
+        entry: &Authorized<Self>,
         grant: Grant,
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        serve(tx, peer, grant, said)
+        serve(tx, peer, grant, entry)
     }
 
     fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
@@ -72,20 +77,20 @@ impl EntryHandler for Served {
     }
 
     fn apply(
-        said: &Authorized<Self>,
+        entry: &Authorized<Self>,
         grant: Grant,
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        let value = match (said.body().outcome, said.payload()) {
+        let value = match (entry.body().outcome, entry.payload()) {
             (ServedOutcome::Value { version }, Some(_)) => {
-                Some(Box::new(reading::served(peer, &grant, said, version)))
+                Some(Box::new(reading::served(peer, &grant, entry, version)))
             }
             _ => None,
         };
         tx.note(Note::Served {
             peer: peer.id,
-            body: said.body().clone(),
+            body: entry.body().clone(),
             value,
         });
         Ok(())
@@ -113,9 +118,9 @@ fn serve(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     mut grant: Grant,
-    order: &Authorized<Read>,
+    entry: &Authorized<Read>,
 ) -> StepResult<()> {
-    let read = order.body().clone();
+    let read = entry.body().clone();
     let hour = tx.wall().as_millis() / 3_600_000;
     if grant.reads.hour != hour {
         grant.reads = ReadCount {
@@ -126,10 +131,10 @@ fn serve(
     }
 
     let lent = grant.still_lent(read.selector).cloned();
-    let lends = grant.is_active(tx.wall()) && relationship.gets_values();
-    let allowed = grant.mode == Mode::Reference && lends && lent.is_some();
+    let is_lending = grant.is_active(tx.wall()) && relationship.gets_values();
+    let is_allowed = grant.mode == Mode::Reference && is_lending && lent.is_some();
     let mut payload = None;
-    let outcome = if !allowed || grant.reads.served >= grant.reads_per_hour {
+    let outcome = if !is_allowed || grant.reads.served >= grant.reads_per_hour {
         grant.reads.refused += 1;
         let refused = grant.reads.refused;
         if refused > 1 {
@@ -138,7 +143,7 @@ fn serve(
             return Ok(());
         }
 
-        if allowed {
+        if is_allowed {
             ServedOutcome::TooMany { refused }
         } else {
             ServedOutcome::Refused
@@ -150,19 +155,14 @@ fn serve(
             None => ServedOutcome::Nothing,
             Some(present) => {
                 let version = grant.next_version();
-                let key = allod_crypto::SecretKey::random(tx.rng);
-                let place = grant.cell_place(
+                payload = Some(seal_answer(
+                    tx,
                     relationship,
-                    read.selector,
-                    read.record,
-                    (u32::MAX, version),
-                );
-                let cell = cell::seal_cell(&key, &place, present, grant.not_before, tx);
-                let served = ServedPayload {
-                    key: *key.expose(),
-                    cell,
-                };
-                payload = Some(allod_crypto::Zeroizing::new(served.encode()));
+                    &grant,
+                    &read,
+                    version,
+                    present,
+                ));
                 ServedOutcome::Value { version }
             }
         }
@@ -196,12 +196,36 @@ fn serve(
             &grant,
             read.selector,
             sequence,
-            order.extras().get(),
+            entry.extras().get(),
         )?;
     }
 
     grant.save(tx);
     Ok(())
+}
+
+/// Seals a value under a one-time key. Returns the payload, which holds the key and the cell.
+fn seal_answer(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    grant: &Grant,
+    read: &Read,
+    version: u64,
+    present: record::Present,
+) -> Zeroizing<Vec<u8>> {
+    let key = SecretKey::random(tx.rng);
+    let binding = grant.cell_place(
+        relationship,
+        read.selector,
+        read.record,
+        (u32::MAX, version),
+    );
+    let cell = cell::seal_cell(&key, &binding, present, grant.not_before, tx);
+    let served = ServedPayload {
+        key: *key.expose(),
+        cell,
+    };
+    Zeroizing::new(served.encode())
 }
 
 /// The current value behind a selector. For a column, `record` is the record's pseudonym.
@@ -216,20 +240,28 @@ fn present_of(
         (Selector::Field(path), None)
             if about::whose(tx, &path.record)?.goes_to(relationship.id, selector) =>
         {
+            let Some(answer) = ComputedAnswer::at(path) else {
+                return Ok(record::present(tx, path)?);
+            };
             // An assistant reads the answer that it was lent, even if another month has begun
             // since.
-            let lent = |answer| {
-                record::answers::newest(tx, answer, |fixed, _| fixed.at <= grant.not_before)
-            };
-            Ok(ComputedAnswer::at(path).map_or_else(|| record::present(tx, path), lent)?)
+            Ok(record::answers::newest(tx, answer, |fixed, _| {
+                fixed.at <= grant.not_before
+            })?)
         }
-        (Selector::Column { kind, field }, Some(wanted)) => {
+        (Selector::Column { kind, field }, Some(pseudonym)) => {
             let mut after = None;
             loop {
-                let rows = record::covered(tx, Some(relationship.id), kind, after.as_ref(), 500)?;
+                let rows = record::covered(
+                    tx,
+                    Some(relationship.id),
+                    kind,
+                    after.as_ref(),
+                    RECORDS_PER_PAGE,
+                )?;
                 for row in &rows {
                     let path = row.path();
-                    if relationship.pseudonym(&path) == wanted
+                    if relationship.pseudonym(&path) == pseudonym
                         && !gift::is_withheld(tx, grant, selector, &path)?
                     {
                         return Ok(record::present_in(tx, row, field)?);
@@ -237,7 +269,7 @@ fn present_of(
                 }
 
                 match rows.last() {
-                    Some(last) if rows.len() == 500 => {
+                    Some(last) if rows.len() == RECORDS_PER_PAGE => {
                         after = Some(last.path());
                     }
                     _ => return Ok(None),

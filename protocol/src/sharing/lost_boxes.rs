@@ -32,7 +32,7 @@ use crate::{
 const GIVEN_UP_AT_ONCE: usize = 100;
 
 impl Relationship {
-    /// Whether the peer lends us anything that it could take back.
+    /// Whether the peer lends us anything that it could revoke.
     pub(crate) fn is_lending_to_us(&self, tx: &Tx<'_>) -> StoreResult<bool> {
         let is_held =
             |grant: &Grant| grant.direction == Direction::Held && grant.mode != Mode::Give;
@@ -47,8 +47,8 @@ impl Relationship {
         }
     }
 
-    /// Handles a market's word that our box for this peer is not there. If it once was, the market
-    /// has lost its data, and with it whatever either side had left there.
+    /// Handles a market's reply that our box for this peer does not exist. If it once did, the
+    /// market has lost its data, and with it whatever either side had left there.
     pub(crate) fn box_missing(&mut self, tx: &mut Tx<'_>, address: &BoxAddress) -> StoreResult<()> {
         if !self.is_own_box(address) || !self.opened_at.contains(&address.market) {
             return Ok(());
@@ -65,19 +65,17 @@ impl Relationship {
 
     fn note_lost_box(&self, tx: &mut Tx<'_>, market: &MarketUrl) -> StoreResult<()> {
         if self.is_lending_to_us(tx)? {
-            tx.put(
-                &Key::lost_box(self.id),
-                &LostBox {
-                    market: market.clone(),
-                    found_at: tx.wall(),
-                },
-            );
+            let lost = LostBox {
+                market: market.clone(),
+                found_at: tx.wall(),
+            };
+            tx.put(&Key::lost_box(self.id), &lost);
             watch_event::of_case(tx, self, "box_lost", market);
         }
         Ok(())
     }
 
-    /// Notes that the peer has been heard, so that nothing of it is missing any more. What it wrote
+    /// Clears the warning about a lost box, once the peer is in contact again. What it wrote
     /// before the loss was found does not count: a restored market hands out posts that are older
     /// than the revocation that it lost.
     pub(crate) fn forget_lost_box(
@@ -111,11 +109,13 @@ impl Relationship {
     }
 }
 
-/// A box of ours that its market has lost. The peer has not been heard since, and may have left a
-/// revocation in it.
+/// A box of ours that its market has lost. The peer has not been in contact since, and may have
+/// left a revocation in it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LostBox {
+    /// The market that lost it.
     pub market: MarketUrl,
+    /// When we noticed the loss.
     pub found_at: Timestamp,
 }
 
@@ -176,14 +176,18 @@ impl Task for GiveUpMarket {
 /// One peer of [`LostBoxes`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LostBoxView {
+    /// The relationship with the peer.
     pub id: RelationshipId,
+    /// The peer's petname.
     pub peer: String,
+    /// Where and when the box was lost.
     pub lost: LostBox,
 }
 
-/// Lists the peers whose box was lost and whose loans still run, in the order of their ids.
+/// Lists the peers whose box was lost and whose grants are still open, in the order of their ids.
 #[derive(Debug)]
 pub struct LostBoxes {
+    /// The last id of the previous page.
     pub after: Option<RelationshipId>,
     /// The most that are listed.
     pub limit: usize,
@@ -205,7 +209,7 @@ impl Task for LostBoxes {
             after = Some(last.clone());
 
             for (key, lost) in page {
-                let peer = Relationship::load(tx, RelationshipId::from_bytes(key.sixteen(0)))?;
+                let peer = Relationship::load(tx, key.relationship_id())?;
                 if peer.is_lending_to_us(tx)? {
                     views.push(LostBoxView {
                         id: peer.id,

@@ -1,11 +1,11 @@
-//! What the engine keeps of a company's mirror: where its database is, and how far it has come.
+//! The stored state of a company's mirror: where its database is, and how far it has come.
 //!
 //! The mirror is the built-in system [`MIRROR`]. Only these tasks add it, confirm for it and remove
-//! it, so the settings never exist without the system that holds purges back. The node does the
+//! it, so the settings never exist without the system that delays purges. The node does the
 //! writing.
 //!
-//! A company's shards share one [`Setting`]. A shard that learns of a new one keeps its old
-//! database, and holds purges back, until its node has emptied that database of its rows and calls
+//! A company's shards share one [`Setting`]. A shard that learns of a new one stays with its old
+//! database, and delays purges, until its node has deleted its rows from that database and calls
 //! [`FollowSetting`].
 
 use std::fmt;
@@ -56,11 +56,13 @@ pub struct Progress {
     /// The position in its table `writer`. A database with another one is not the one that was
     /// confirmed.
     pub fence: i64,
+    /// The position in the feed up to which the database is current.
     pub cursor: Cursor,
     /// Whether the end of the feed was reached since the mirror last began again.
     pub is_filled: bool,
 }
 
+/// This shard's database and progress.
 #[derive(Debug, Serialize, Deserialize)]
 struct Stored {
     url: DatabaseUrl,
@@ -76,19 +78,21 @@ impl Stored {
         Key::table(Table::Mirror).and(&[0; 16])
     }
 
+    /// Loads the row, and refuses if there is no mirror.
     fn of(tx: &Tx<'_>) -> StepResult<Self> {
         Ok(tx.get(&Self::key())?.ok_or(Refusal::NoMirror {})?)
     }
 }
 
-/// What a company last said about its mirror.
+/// A company's latest configuration of its mirror.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Setting {
     /// `None` if the mirror was removed.
     pub url: Option<DatabaseUrl>,
     /// Whether the copies in a former database that can't be emptied were declared gone.
     pub are_gone: bool,
-    /// It tells settings apart, since setting the same database again fills it again.
+    /// When it was made. This tells settings apart, since setting the same database again refills
+    /// it.
     pub at: Timestamp,
 }
 
@@ -99,14 +103,17 @@ impl Setting {
         Stored::key().and(&[1])
     }
 
-    /// A home that set its mirror before it became a shard has no row.
+    /// Loads the setting. A home that set its mirror before it became a shard has no such row, so
+    /// it is derived from the mirror's.
     fn of(tx: &Tx<'_>) -> StoreResult<Option<Self>> {
-        let first = |stored: Stored| Self {
+        let from_mirror_row = |stored: Stored| Self {
             url: Some(stored.url),
             are_gone: false,
             at: Timestamp::default(),
         };
-        Ok(tx.get(&Self::key())?.or(tx.get(&Stored::key())?.map(first)))
+        Ok(tx
+            .get(&Self::key())?
+            .or(tx.get(&Stored::key())?.map(from_mirror_row)))
     }
 
     /// Makes it the setting of this home, and of its company's other shards.
@@ -120,38 +127,32 @@ impl Setting {
 
     /// Leaves the former database, which the node has emptied, and shreds its URL.
     fn apply(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        let had_one = tx.has(&Stored::key())?;
-        let review = Unreviewed::of(tx)?;
-        if review.mirror {
-            Unreviewed {
-                mirror: false,
-                ..review
-            }
-            .save(tx);
+        let had_mirror = tx.has(&Stored::key())?;
+        let mut unreviewed = Unreviewed::of(tx)?;
+        if unreviewed.mirror {
+            unreviewed.mirror = false;
+            unreviewed.save(tx);
         }
-        if had_one {
+        if had_mirror {
             tx.delete(&Stored::key());
             Job::reseal(tx, Stored::key().bucket())?;
         }
 
         let Some(url) = self.url else {
-            return if had_one {
-                RemoveSystem(MIRROR.to_owned()).remove(tx)
-            } else {
-                Ok(())
-            };
+            if had_mirror {
+                RemoveSystem(MIRROR.to_owned()).remove(tx)?;
+            }
+            return Ok(());
         };
 
-        tx.put(
-            &Stored::key(),
-            &Stored {
-                url,
-                progress: None,
-                is_outdated: false,
-            },
-        );
+        let row = Stored {
+            url,
+            progress: None,
+            is_outdated: false,
+        };
+        tx.put(&Stored::key(), &row);
 
-        if !had_one {
+        if !had_mirror {
             AddSystem {
                 name: MIRROR.to_owned(),
                 answers_rights: false,
@@ -163,28 +164,26 @@ impl Setting {
     }
 }
 
+/// The setting as the one item that shards share, with an empty id.
 pub(crate) const SHARED: Sort = Sort {
     word: "mirror",
     rank: 40,
-    ids: |tx| Ok(Vec::from_iter(Setting::of(tx)?.map(|_| String::new()))),
+    ids: |tx| Ok(Setting::of(tx)?.iter().map(|_| String::new()).collect()),
     read: |tx, _| Ok(Setting::of(tx)?.map(|setting| setting.encode())),
     adopt,
 };
 
+/// Stores another shard's setting. It applies at once only if this shard has no database to empty
+/// first.
 fn adopt(tx: &mut Tx<'_>, _: &str, bytes: Option<&[u8]>) -> StepResult<()> {
     let setting: Setting = shared::decode(bytes.unwrap_or_default())?;
     tx.put(&Setting::key(), &setting);
-    let Some(stored) = tx.get(&Stored::key())? else {
+    let Some(mut stored) = tx.get::<Stored>(&Stored::key())? else {
         return setting.apply(tx);
     };
 
-    tx.put(
-        &Stored::key(),
-        &Stored {
-            is_outdated: true,
-            ..stored
-        },
-    );
+    stored.is_outdated = true;
+    tx.put(&Stored::key(), &stored);
     Ok(())
 }
 
@@ -198,9 +197,10 @@ impl Task for FollowSetting {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        Setting::of(tx)?
-            .filter(|setting| setting.at == self.0)
-            .map_or(Ok(()), |setting| setting.apply(tx))
+        match Setting::of(tx)? {
+            Some(setting) if setting.at == self.0 => setting.apply(tx),
+            _ => Ok(()),
+        }
     }
 }
 
@@ -208,7 +208,7 @@ impl Task for FollowSetting {
 #[derive(Debug)]
 pub struct ReadMirror;
 
-/// The mirror's settings, and where it goes on.
+/// The mirror's settings and progress.
 #[derive(Clone, Debug)]
 pub struct MirrorView {
     /// This node's name in the database. It comes from the vault, so a restored home finds its rows
@@ -232,35 +232,37 @@ impl Task for ReadMirror {
     type Output = MirrorView;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<MirrorView> {
-        let number = shared::shard(tx)?
-            .filter(|shard| *shard > 0)
-            .map(|shard| format!("-{shard}"));
+        let shard_suffix = match shared::shard(tx)? {
+            Some(shard) if shard > 0 => format!("-{shard}"),
+            _ => String::new(),
+        };
         let head = Head::of(tx)?;
-        let node = id::long("", &tx.writer_tag()) + &number.unwrap_or_default();
-        let Some(Stored {
-            url,
-            progress,
-            is_outdated,
-        }) = tx.get(&Stored::key())?
-        else {
-            let except = Vec::new();
+        let node = id::long("", &tx.writer_tag()) + &shard_suffix;
+
+        let Some(stored) = tx.get::<Stored>(&Stored::key())? else {
             return Ok(MirrorView {
                 node,
                 url: None,
                 progress: None,
-                except,
+                except: Vec::new(),
                 next: None,
                 is_unreviewed: false,
             });
         };
 
-        let progress = progress.filter(|progress| head.knows(progress.cursor));
-        let next = if is_outdated { Setting::of(tx)? } else { None };
+        let progress = stored
+            .progress
+            .filter(|progress| head.knows(progress.cursor));
+        let next = if stored.is_outdated {
+            Setting::of(tx)?
+        } else {
+            None
+        };
         let except = System::named(tx, MIRROR)?.except;
         let is_unreviewed = Unreviewed::of(tx)?.mirror;
         Ok(MirrorView {
             node,
-            url: Some(url),
+            url: Some(stored.url),
             progress,
             except,
             next,
@@ -273,6 +275,7 @@ impl Task for ReadMirror {
 /// any other before.
 #[derive(Debug)]
 pub struct SetMirror {
+    /// The database.
     pub url: DatabaseUrl,
     /// See [`Setting::are_gone`].
     pub are_gone: bool,
@@ -307,6 +310,7 @@ impl Task for RemoveMirror {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
+        // This refuses if there is no mirror.
         Stored::of(tx)?;
         Setting {
             url: None,
@@ -317,7 +321,7 @@ impl Task for RemoveMirror {
     }
 }
 
-/// Takes back all that the mirror confirmed, and returns the beginning of the feed.
+/// Resets all that the mirror confirmed, and returns the cursor at the start of the feed.
 #[derive(Debug)]
 pub struct RefillMirror;
 
@@ -336,11 +340,13 @@ impl Task for RefillMirror {
     }
 }
 
-/// Confirms what the database has committed, as [`Done`] does for other systems, and keeps the
+/// Confirms what the database has committed, as [`Done`] does for other systems, and stores the
 /// fence with it.
 #[derive(Debug)]
 pub struct Mirrored {
+    /// What the database has committed.
     pub progress: Progress,
+    /// The people whose rows could not be brought up to date.
     pub except: Vec<RelationshipId>,
 }
 
@@ -363,8 +369,8 @@ impl Task for Mirrored {
     }
 }
 
-/// Keeps those of these people whom the feed does not list, such as people who joined after a
-/// restored backup.
+/// Returns those of these people whom the feed does not list, such as people who joined after a
+/// restored backup was made.
 #[derive(Debug)]
 pub struct Unlisted(pub Vec<RelationshipId>);
 

@@ -2,7 +2,7 @@
 //!
 //! Reading a stored copy works offline. Every read checks that the selector is not revoked, that
 //! the grant has not expired, and that the lease holds. Once the lease or the grant has run out,
-//! reads are refused but the keys are kept.
+//! reads are refused but the keys are retained.
 
 mod cache;
 mod choice;
@@ -46,32 +46,39 @@ use crate::{
         table::Key,
         tx::{Misbehaviour, StepResult, Tx},
     },
-    wire::body::{Served, ServedPayload},
+    wire::body::{CellContent, Served, ServedPayload},
 };
 
 /// The current time for reads from a peer. It is our wall clock, but never earlier than the peer's
-/// newest head plus the time since it arrived (`heard`).
+/// newest head plus the time since it arrived (`peer_now`).
 #[must_use]
 pub(crate) fn relationship_now(
     wall: Timestamp,
     head: Option<KnownHead>,
-    heard: Option<Timestamp>,
+    peer_now: Option<Timestamp>,
 ) -> Timestamp {
     let signed = head.map_or(wall, |head| head.at);
-    wall.max(signed).max(heard.unwrap_or(wall))
+    wall.max(signed).max(peer_now.unwrap_or(wall))
 }
 
 /// The result of a read.
 pub enum ReadOutcome {
+    /// The value was read from our stored copy.
     Value {
+        /// The value, with its origin.
         view: Box<FieldView>,
+        /// The grant that allows the read.
         grant: GrantId,
+        /// The index of the selector in that grant.
         selector: u16,
     },
     /// The grant allows no copy: a live read is needed.
     Live {
+        /// The grant that allows the read.
         grant: Box<Grant>,
+        /// The index of the selector in that grant.
         selector: u16,
+        /// The record's pseudonym, if the selector is a column.
         record: Option<Pseudonym>,
     },
 }
@@ -95,7 +102,7 @@ pub fn read(
     relationship: &Relationship,
     path: &FieldPath,
     purpose: Option<&Purpose>,
-    heard: Option<Timestamp>,
+    peer_now: Option<Timestamp>,
 ) -> StepResult<ReadOutcome> {
     let peer = &relationship.petname;
     match relationship.state {
@@ -108,13 +115,13 @@ pub fn read(
         PeerState::Paired | PeerState::Restored | PeerState::Closed => {}
     }
 
-    let their = log::theirs(tx, relationship)?;
-    let now = relationship_now(tx.wall(), their.head, heard);
+    let their_log = log::theirs(tx, relationship)?;
+    let now = relationship_now(tx.wall(), their_log.head, peer_now);
     let found = candidates(tx, relationship, path)?;
-    let candidates = found.iter().map(|(grant, place, record)| Candidate {
+    let candidates = found.iter().map(|(grant, index, record)| Candidate {
         grant,
         scoped: grant.scoped(),
-        place: *place,
+        place: *index,
         record: *record,
     });
 
@@ -123,25 +130,25 @@ pub fn read(
         path,
         purpose,
         now,
-        head: their.head,
+        head: their_log.head,
     };
     match question.choose(tx, candidates)? {
         Choice::Stored(position, stored) => {
-            let (grant, place, record) = &found[position];
-            let view = open_held(
-                tx,
-                relationship,
-                grant,
-                *place,
-                *record,
-                &HeldCell::read(&stored)?,
+            let (grant, index, record) = &found[position];
+            let cell = HeldCell::read(&stored)?;
+            let content = open_content(tx, relationship, grant, *index, *record, &cell)?;
+            let view = held_view(
+                peer,
+                grant.shown.to_string(),
                 path.to_string(),
-            )?;
+                content,
+                cell.version,
+            );
 
             Ok(ReadOutcome::Value {
                 view: Box::new(view),
                 grant: grant.id,
-                selector: *place,
+                selector: *index,
             })
         }
         Choice::Live(position) => {
@@ -162,20 +169,22 @@ fn candidates(
     relationship: &Relationship,
     path: &FieldPath,
 ) -> StoreResult<Vec<(Grant, u16, Option<Pseudonym>)>> {
-    let literal = (Selector::Field(path.clone()), None);
-    let column = Selector::Column {
-        kind: path.record.kind.clone(),
-        field: path.field.clone(),
-    };
-    let by_pseudonym =
-        parse_pseudonym(path.record.id.as_str()).map(|record| (column, Some(record)));
+    let mut selectors = vec![(Selector::Field(path.clone()), None)];
+    if let Some(record) = parse_pseudonym(path.record.id.as_str()) {
+        let column = Selector::Column {
+            kind: path.record.kind.clone(),
+            field: path.field.clone(),
+        };
+        selectors.push((column, Some(record)));
+    }
+
     let mut found = Vec::new();
-    for (selector, record) in [Some(literal), by_pseudonym].into_iter().flatten() {
+    for (selector, record) in selectors {
         let tag = tx.selector_tag(&selector);
-        for (key, readable) in tx.scan_all::<Readable>(&Key::readable_by(relationship.id, tag))? {
-            let id = GrantId::from_bytes(key.sixteen(32));
+        for (key, Readable(index)) in tx.scan_all(&Key::readable_by(relationship.id, tag))? {
+            let id = GrantId::from_bytes(key.third_id());
             if let Some(grant) = Grant::find(tx, relationship.id, id)? {
-                found.push((grant, readable.0, record));
+                found.push((grant, index, record));
             }
         }
     }
@@ -185,9 +194,13 @@ fn candidates(
 /// Parses the full text of a pseudonym.
 #[must_use]
 pub fn parse_pseudonym(text: &str) -> Option<Pseudonym> {
+    const ID_LETTERS: usize = 26;
+
     // A prefix does not identify a record.
-    let bytes =
-        (text.len() == Pseudonym::PREFIX.len() + 26).then(|| Pseudonym::beginning(text))??;
+    if text.len() != Pseudonym::PREFIX.len() + ID_LETTERS {
+        return None;
+    }
+    let bytes = Pseudonym::beginning(text)?;
     Some(Pseudonym::from_bytes(bytes.try_into().ok()?))
 }
 
@@ -196,79 +209,52 @@ pub fn parse_pseudonym(text: &str) -> Option<Pseudonym> {
 pub fn stored_value(
     tx: &Tx<'_>,
     grant: &Grant,
-    place: u16,
+    index: u16,
     record: Option<Pseudonym>,
 ) -> StoreResult<Option<Value>> {
-    let Some(stored) = tx.get_raw(&Key::cell(grant.scoped(), place, record))? else {
+    let Some(stored) = tx.get_raw(&Key::cell(grant.scoped(), index, record))? else {
         return Ok(None);
     };
 
     let cell = HeldCell::read(&stored)?;
-    if field_key(tx, grant.scoped(), place, cell.epoch)?.is_none() {
+    if field_key(tx, grant.scoped(), index, cell.epoch)?.is_none() {
         return Ok(None);
     }
 
     let relationship = Relationship::load(tx, grant.relationship)?;
-    Ok(Some(
-        open_held(
-            tx,
-            &relationship,
-            grant,
-            place,
-            record,
-            &cell,
-            String::new(),
-        )?
-        .value,
-    ))
+    let content = open_content(tx, &relationship, grant, index, record, &cell)?;
+    Ok(Some(content.value))
 }
 
-fn open_held(
-    tx: &Tx<'_>,
-    relationship: &Relationship,
-    grant: &Grant,
-    place: u16,
-    record: Option<Pseudonym>,
-    cell: &HeldCell<'_>,
-    path: String,
-) -> StoreResult<FieldView> {
-    let content = open_content(tx, relationship, grant, place, record, cell)?;
-    Ok(held_view(
-        &relationship.petname,
-        grant.shown.to_string(),
-        path,
-        content.value,
-        cell.version,
-        content.at_s,
-    ))
-}
-
+/// Decrypts a stored cell. A cell that does not open means that the store is damaged.
 fn open_content(
     tx: &Tx<'_>,
     relationship: &Relationship,
     grant: &Grant,
-    place: u16,
+    index: u16,
     record: Option<Pseudonym>,
     cell: &HeldCell<'_>,
-) -> StoreResult<crate::wire::body::CellContent> {
+) -> StoreResult<CellContent> {
     let damaged = || StoreFault::damaged("a cell that was held does not open");
-    let key = field_key(tx, grant.scoped(), place, cell.epoch)?.ok_or_else(damaged)?;
-    let bound_to = grant.cell_place(relationship, place, record, cell.age());
-    open_cell(&key, &bound_to, cell.sealed).ok_or_else(damaged)
+    let key = field_key(tx, grant.scoped(), index, cell.epoch)?.ok_or_else(damaged)?;
+    let binding = grant.cell_place(relationship, index, record, cell.age());
+    open_cell(&key, &binding, cell.sealed).ok_or_else(damaged)
 }
 
+/// The view of a value that `peer` lends under the grant with the shown id `grant`.
 fn held_view(
     peer: &str,
     grant: String,
     path: String,
-    value: Value,
+    content: CellContent,
     version: u64,
-    at_s: u64,
 ) -> FieldView {
-    let at = Timestamp::from_millis(at_s.saturating_mul(1_000));
-    let source = ComputedAnswer::parse(&path)
-        .map_or_else(|| ["peer:", peer].concat(), |_| SOURCE_COMPUTED.to_owned());
-    let view = FieldView::new(path, value, version, at, source);
+    let at = Timestamp::from_millis(content.at_s.saturating_mul(1_000));
+    let source = match ComputedAnswer::parse(&path) {
+        Some(_) => SOURCE_COMPUTED.to_owned(),
+        None => ["peer:", peer].concat(),
+    };
+    let view = FieldView::new(path, content.value, version, at, source);
     FieldView {
         peer: Some(peer.to_owned()),
         grant: Some(grant),
@@ -283,32 +269,33 @@ fn held_view(
 pub fn served(
     relationship: &Relationship,
     grant: &Grant,
-    order: &Authorized<Served>,
+    entry: &Authorized<Served>,
     version: u64,
 ) -> StepResult<FieldView> {
-    let body = order.body();
-    let payload = order.payload().ok_or(Misbehaviour::Malformed)?;
+    let body = entry.body();
+    let payload = entry.payload().ok_or(Misbehaviour::Malformed)?;
     let payload = ServedPayload::decode(payload).map_err(|_| Misbehaviour::Malformed)?;
     grant.lent(body.selector).ok_or(Misbehaviour::Malformed)?;
-    let bound_to = grant.cell_place(
+    let binding = grant.cell_place(
         relationship,
         body.selector,
         body.record,
         (u32::MAX, version),
     );
     let key = SecretKey::from_bytes(payload.key);
-    let content = open_cell(&key, &bound_to, &payload.cell).ok_or(Misbehaviour::Forged)?;
+    let content = open_cell(&key, &binding, &payload.cell).ok_or(Misbehaviour::Forged)?;
 
+    let shown_id = grant.shown.to_string();
     Ok(held_view(
         &relationship.petname,
-        grant.shown.to_string(),
+        shown_id,
         String::new(),
-        content.value,
+        content,
         version,
-        content.at_s,
     ))
 }
 
+/// Whether the relationship is in a state in which what the peer lends may be listed.
 fn may_be_listed(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
     Ok(match relationship.state {
         PeerState::Paired => true,
@@ -324,72 +311,32 @@ pub fn list(
     kind: Option<&Kind>,
     only: Option<&RecordPath>,
     purpose: Option<&Purpose>,
-    heard: Option<Timestamp>,
+    peer_now: Option<Timestamp>,
     page: &Page,
 ) -> StepResult<Listing<RecordView>> {
-    let their = log::theirs(tx, relationship)?;
-    let now = relationship_now(tx.wall(), their.head, heard);
-    let mut records: BTreeMap<String, RecordView> = BTreeMap::new();
-    let mut add = |record: String, kind: &Kind, field: &str, at: Timestamp| {
-        let view = records.entry(record.clone()).or_insert_with(|| RecordView {
-            id: record,
-            kind: kind.clone(),
-            fields: Vec::new(),
-            at,
-            about: None,
-        });
-        if !view.fields.iter().any(|known| known == field) {
-            view.fields.push(field.to_owned());
-        }
-        view.at = view.at.max(at);
-    };
+    let their_log = log::theirs(tx, relationship)?;
+    let now = relationship_now(tx.wall(), their_log.head, peer_now);
 
+    let mut grants = Vec::new();
     if may_be_listed(tx, relationship)? {
-        let mut grants = Grant::open_with(tx, relationship.id)?;
+        grants = Grant::open_with(tx, relationship.id)?;
         grants.retain(|grant| {
-            grant.direction == Direction::Held
-                && purpose.is_none_or(|purpose| *purpose == grant.purpose)
-                && grant
-                    .live_selectors()
-                    .first()
-                    .is_some_and(|place| why_not(grant, *place, now, their.head).is_none())
+            purpose.is_none_or(|purpose| *purpose == grant.purpose)
+                && is_readable(grant, now, their_log.head)
         });
+    }
 
-        for (grant, places) in grants
-            .iter()
-            .zip(overlap::current(&Vec::from_iter(&grants)))
-        {
-            for place in places {
-                let selector = grant.selector(place);
-                if kind.is_some_and(|kind| kind != selector.kind()) {
-                    continue;
-                }
-
-                let at = grant.last_delivery.unwrap_or(grant.not_before);
-                match selector {
-                    Selector::Field(path) => {
-                        let here = grant.mode == Mode::Reference
-                            || tx.has(&Key::cell(grant.scoped(), place, None))?;
-                        if here {
-                            add(
-                                path.record.to_string(),
-                                &path.record.kind,
-                                path.field.as_str(),
-                                at,
-                            );
-                        }
-                    }
-                    Selector::Column { kind, field } => {
-                        for record in held_of_column(tx, grant.scoped(), place, kind, only, page)? {
-                            add(
-                                format!("{kind}/{}", record.long()),
-                                kind,
-                                field.as_str(),
-                                at,
-                            );
-                        }
-                    }
-                }
+    let mut records = BTreeMap::new();
+    let current = overlap::current(&grants.iter().collect::<Vec<_>>());
+    for (grant, indexes) in grants.iter().zip(current) {
+        let at = grant.last_delivery.unwrap_or(grant.not_before);
+        for index in indexes {
+            let selector = grant.selector(index);
+            if kind.is_some_and(|kind| kind != selector.kind()) {
+                continue;
+            }
+            for id in record_ids(tx, grant, index, only, page)? {
+                add_field(&mut records, id, selector, at);
             }
         }
     }
@@ -405,12 +352,71 @@ pub fn list(
     Ok(page.cut(rest, |view| view.id.clone()))
 }
 
+/// Whether we hold this grant and may read under it now.
+fn is_readable(grant: &Grant, now: Timestamp, head: Option<KnownHead>) -> bool {
+    grant.direction == Direction::Held
+        && grant
+            .live_selectors()
+            .first()
+            .is_some_and(|index| why_not(grant, *index, now, head).is_none())
+}
+
+/// The ids of the records that can be read under one selector of a grant.
+fn record_ids(
+    tx: &Tx<'_>,
+    grant: &Grant,
+    index: u16,
+    only: Option<&RecordPath>,
+    page: &Page,
+) -> StoreResult<Vec<String>> {
+    match grant.selector(index) {
+        Selector::Field(path) => {
+            let is_available =
+                grant.mode == Mode::Reference || tx.has(&Key::cell(grant.scoped(), index, None))?;
+            if is_available {
+                Ok(vec![path.record.to_string()])
+            } else {
+                Ok(Vec::new())
+            }
+        }
+        Selector::Column { kind, .. } => {
+            let pseudonyms = held_of_column(tx, grant.scoped(), index, kind, only, page)?;
+            Ok(pseudonyms
+                .iter()
+                .map(|record| format!("{kind}/{}", record.long()))
+                .collect())
+        }
+    }
+}
+
+/// Adds a selector's field to the view of the record `id`, which is created if necessary.
+fn add_field(
+    records: &mut BTreeMap<String, RecordView>,
+    id: String,
+    selector: &Selector,
+    at: Timestamp,
+) {
+    let view = records.entry(id.clone()).or_insert_with(|| RecordView {
+        id,
+        kind: selector.kind().clone(),
+        fields: Vec::new(),
+        at,
+        about: None,
+    });
+
+    let field = selector.field().as_str();
+    if !view.fields.iter().any(|known| known == field) {
+        view.fields.push(field.to_owned());
+    }
+    view.at = view.at.max(at);
+}
+
 /// Lists the records that have a cell in this column: either `only`, or one page plus one record.
 /// It avoids scanning the whole column.
 fn held_of_column(
     tx: &Tx<'_>,
     grant: Scoped<GrantId>,
-    place: u16,
+    index: u16,
     kind: &Kind,
     only: Option<&RecordPath>,
     page: &Page,
@@ -419,7 +425,7 @@ fn held_of_column(
         let Some(record) = parse_pseudonym(only.id.as_str()) else {
             return Ok(Vec::new());
         };
-        let is_held = tx.has(&Key::cell(grant, place, Some(record)))?;
+        let is_held = tx.has(&Key::cell(grant, index, Some(record)))?;
         return Ok(if is_held { vec![record] } else { Vec::new() });
     }
 
@@ -429,19 +435,19 @@ fn held_of_column(
         .and_then(|after| after.strip_prefix(kind.as_str())?.strip_prefix('/'));
     let after = cursor
         .and_then(parse_pseudonym)
-        .map(|record| Key::cell(grant, place, Some(record)));
+        .map(|record| Key::cell(grant, index, Some(record)));
 
     // Pseudonyms sort like their written forms. A cursor of another form could fall anywhere among
     // them.
-    let most = if cursor.is_some() && after.is_none() {
+    let limit = if cursor.is_some() && after.is_none() {
         usize::MAX
     } else {
         page.limit.saturating_add(1)
     };
-    let rows = tx.scan_raw(&Key::cells_of(grant, place), after.as_ref(), most)?;
+    let rows = tx.scan_raw(&Key::cells_of(grant, index), after.as_ref(), limit)?;
     Ok(rows
         .into_iter()
-        .map(|(key, _)| Pseudonym::from_bytes(key.sixteen(18)))
+        .map(|(key, _)| key.cell_pseudonym())
         .collect())
 }
 

@@ -21,7 +21,7 @@ use crate::{
     },
 };
 
-/// Changes whom records are about. Peers that lose a record are told that it is gone, and peers
+/// Changes whom records are about. Peers that lose a record are notified that it is gone, and peers
 /// that gain it get it. Returns the grants with something to send, each with its peer.
 pub(crate) fn records(
     tx: &mut Tx<'_>,
@@ -35,39 +35,51 @@ pub(crate) fn records(
 
     let mut followers = Followers::of(tx)?;
     // A record that this step made has been sent to nobody.
-    let made: BTreeSet<&RecordPath> = written
+    let created: BTreeSet<&RecordPath> = written
         .iter()
-        .filter(|one| one.made_record)
-        .map(|one| &one.path.record)
+        .filter(|write| write.made_record)
+        .map(|write| &write.path.record)
         .collect();
     let mut losers = Vec::new();
-    for (record, now) in records.iter().filter(|(record, _)| !made.contains(record)) {
-        losers.extend(Some(whose(tx, record)?).filter(|before| before != now));
+    for (record, after) in records
+        .iter()
+        .filter(|(record, _)| !created.contains(record))
+    {
+        let before = whose(tx, record)?;
+        if before != *after {
+            losers.push(before);
+        }
     }
 
-    let mut under_way = flight::under_way(tx, losers)?;
-    for (record, now) in records {
+    let mut in_flight = flight::under_way(tx, losers)?;
+    for (record, after) in records {
         let before = whose(tx, record)?;
-        let all = record::all_of(tx, record)?;
-        if before == *now {
+        let fields = record::all_of(tx, record)?;
+        if before == *after {
             continue;
         }
         if matches!(before, Whose::Peer(_)) {
             record::changes_hands(tx, record, written)?;
         }
 
-        note(tx, record, *now)?;
+        note(tx, record, *after)?;
         tx.note_changed(record);
         let loses = |peer, selector: &Selector| {
-            before.goes_to(peer, selector) && !now.goes_to(peer, selector)
+            before.goes_to(peer, selector) && !after.goes_to(peer, selector)
         };
         let gains = |peer, selector: &Selector| {
-            !before.goes_to(peer, selector) && now.goes_to(peer, selector)
+            !before.goes_to(peer, selector) && after.goes_to(peer, selector)
         };
-        marked.extend(withdraw_removed(tx, &mut under_way, record, &all, loses)?);
-        for one in &all {
-            marked.extend(followers.mark(tx, &one.path, Some(one.version), before, loses)?);
-            marked.extend(followers.mark(tx, &one.path, None, *now, gains)?);
+        marked.extend(withdraw_removed(
+            tx,
+            &mut in_flight,
+            record,
+            &fields,
+            loses,
+        )?);
+        for field in &fields {
+            marked.extend(followers.mark(tx, &field.path, Some(field.version), before, loses)?);
+            marked.extend(followers.mark(tx, &field.path, None, *after, gains)?);
         }
     }
     Ok(marked)
@@ -76,13 +88,13 @@ pub(crate) fn records(
 /// Switches a home to the lending rule of its kind, including a home that predates the rule. A `*`
 /// then covers different records, so such grants are suspended until the person has reviewed them.
 pub(crate) fn adopt_rule(tx: &mut Tx<'_>, kind: NodeKind) -> StepResult<()> {
-    let companys = kind == NodeKind::Vendor;
-    if rule(tx)?.is_some_and(|rule| rule.companys) != companys {
+    let is_company = kind == NodeKind::Vendor;
+    if rule(tx)?.is_some_and(|rule| rule.companys) != is_company {
         suspended::columns(tx, kind)?;
         tx.put(
             &Key::meta("about"),
             &RuleRow {
-                companys,
+                companys: is_company,
                 since: tx.wall(),
             },
         );

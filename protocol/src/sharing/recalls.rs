@@ -1,8 +1,9 @@
-//! Ends loans by recalls, which pass where a log does not (`docs/PROTOCOL.md` §15.4).
+//! Ends grants by recalls: signed revocations that arrive where a log cannot (`docs/PROTOCOL.md`
+//! §15.4).
 //!
-//! The lender lists each revocation in [`Recalls`] until the holder has confirmed it, and
-//! `engine/recalling.rs` sends what is listed by every way there is. The holder takes a recall from
-//! any copy of the lender's home, in any state.
+//! The lender lists each revocation in [`Recalls`] until the holder has confirmed it, and the
+//! engine sends what is listed over every available route. The holder accepts a recall from any
+//! copy of the lender's home, in any state.
 
 use std::time::Duration;
 
@@ -53,7 +54,7 @@ impl Coded for Recalls {}
 struct OpenLoan {
     grant: GrantId,
     version: u64,
-    /// A receipt said that the loan has ended there.
+    /// Whether a receipt has confirmed that the grant has ended at the holder.
     is_delivered: bool,
 }
 
@@ -61,8 +62,8 @@ struct OpenLoan {
 struct OpenSweep {
     sweep: Sweep,
     version: u64,
-    /// The first entry that we wrote after it. A holder that takes this entry holds no loan that we
-    /// don't know.
+    /// The first entry that we wrote after it. A holder that acknowledges this entry holds no grant
+    /// that we don't know.
     next_entry: (LogId, u64),
 }
 
@@ -71,7 +72,7 @@ struct OpenSweep {
 pub(crate) struct StoredPost {
     /// It has all revocations up to this version.
     pub(crate) version: u64,
-    /// What tells it from a post with other content or to other boxes.
+    /// Distinguishes it from a post with other content or to other boxes.
     pub(crate) digest: Hash,
     pub(crate) at: Timestamp,
 }
@@ -106,7 +107,7 @@ impl Recalls {
         }
 
         Self::add(tx, grant.relationship, |row| {
-            row.loans.retain(|loan| loan.grant != grant.id);
+            row.loans.retain(|open| open.grant != grant.id);
             row.loans.push(OpenLoan {
                 grant: grant.id,
                 version: row.version,
@@ -115,20 +116,26 @@ impl Recalls {
         })
     }
 
-    /// Lists the end of all loans to a peer. Call it before the known ones are taken back.
+    /// Lists the end of all grants to a peer. Call it before the known ones are revoked.
     pub(crate) fn add_sweep(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
         let sweep = sweeps::make(tx, peer.id)?;
-        let own = log::own(tx, peer)?;
+        let own_log = log::own(tx, peer)?;
         Self::add(tx, peer.id, |row| {
             row.sweep = Some(OpenSweep {
                 sweep,
                 version: row.version,
-                next_entry: (own.log, own.next),
+                next_entry: (own_log.log, own_log.next),
             });
         })
     }
 
-    fn add(tx: &mut Tx<'_>, peer: RelationshipId, add: impl FnOnce(&mut Self)) -> StoreResult<()> {
+    /// Adds an item under a new version, creating the row if necessary, and notes that a recall
+    /// must be sent.
+    fn add(
+        tx: &mut Tx<'_>,
+        peer: RelationshipId,
+        insert: impl FnOnce(&mut Self),
+    ) -> StoreResult<()> {
         let mut row = Self::of(tx, peer)?;
         if row.version == 0 {
             row.slot = tx.random_bytes();
@@ -136,7 +143,7 @@ impl Recalls {
 
         row.version += 1;
         row.changed_at = tx.wall();
-        add(&mut row);
+        insert(&mut row);
         tx.put(&Key::recalls(peer), &row);
         tx.note(Note::Recall(peer));
         Ok(())
@@ -152,7 +159,7 @@ impl Recalls {
         self.forget_post();
     }
 
-    /// The same for a peer's stored row, if it has one.
+    /// Like [`Self::change_slot`], for a peer's stored row, if it has one.
     pub(crate) fn change_slot_of(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
         if let Some(mut row) = tx.get::<Self>(&Key::recalls(peer))? {
             row.change_slot(tx.rng);
@@ -166,7 +173,7 @@ impl Recalls {
         self.stored = None;
     }
 
-    /// Records a market's answer to a post.
+    /// Records a market's answer to a post. `None` means that no market stored it.
     pub(crate) fn posted(&mut self, stored: Option<StoredPost>) {
         self.is_refused = stored.is_none();
         self.stored = stored.or(self.stored);
@@ -185,11 +192,11 @@ impl Recalls {
 
     /// How far the recall of a grant has come. `None` if it is not listed.
     pub(crate) fn delivery_of_loan(&self, grant: GrantId) -> Option<Delivery> {
-        let loan = self.loans.iter().find(|loan| loan.grant == grant)?;
-        Some(if loan.is_delivered {
+        let open = self.loans.iter().find(|open| open.grant == grant)?;
+        Some(if open.is_delivered {
             Delivery::Delivered
         } else {
-            self.delivery_of_version(loan.version)
+            self.delivery_of_version(open.version)
         })
     }
 
@@ -211,6 +218,7 @@ impl Recalls {
         }
     }
 
+    /// The listed sweep, unless the peer has acknowledged our log beyond it.
     fn open_sweep(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<&OpenSweep>> {
         let Some(open) = &self.sweep else {
             return Ok(None);
@@ -220,36 +228,37 @@ impl Recalls {
         Ok(if is_needless { None } else { Some(open) })
     }
 
-    /// The listed loans that are still unconfirmed, each with its version.
+    /// The listed revocations that are still unconfirmed, each with its version.
     fn open_loans(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<(Recalled, u64)>> {
-        // That a doubted peer does not know a grant says nothing of the real one. And a holder that
-        // has dropped a grant confirms it once more when our log reaches it, which a pause delays.
+        // A doubted peer that does not know a grant proves nothing about the real one. And a holder
+        // that has dropped a grant confirms it once more when our log reaches it, which a pause
+        // delays.
         let has_answered =
             !peer.is_doubted() && (peer.is_superseded() || !log::own(tx, peer)?.is_ahead());
 
         let mut open = Vec::new();
-        for loan in &self.loans {
-            let Some(grant) = Grant::find(tx, peer.id, loan.grant)? else {
+        for listed in &self.loans {
+            let Some(grant) = Grant::find(tx, peer.id, listed.grant)? else {
                 continue;
             };
             if grant.is_lost() && has_answered {
                 continue;
             }
             if let Some(recalled) = unconfirmed(&grant) {
-                open.push((recalled, loan.version));
+                open.push((recalled, listed.version));
             }
         }
         Ok(open)
     }
 }
 
-/// The selectors that were taken back of a grant, and whose purge is not confirmed.
+/// The revoked selectors of a grant whose purge is not confirmed. `None` if there are none.
 fn unconfirmed(grant: &Grant) -> Option<Recalled> {
     let mut selectors = Vec::new();
     let mut newest = None;
-    for (place, lent) in (0..).zip(&grant.selectors) {
+    for (index, lent) in (0..).zip(&grant.selectors) {
         if lent.taken_back.is_some() && !lent.purged {
-            selectors.push(place);
+            selectors.push(index);
             newest = newest.max(lent.taken_back);
         }
     }
@@ -269,7 +278,7 @@ pub(crate) fn is_open(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
     Ok(row.open_sweep(tx, peer)?.is_some() || !row.open_loans(tx, peer)?.is_empty())
 }
 
-/// Whether the peer may hold loans of ours that this copy of our home does not know.
+/// Whether the peer may hold grants of ours that this copy of our home does not know.
 pub(crate) fn may_lack_loans(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
     Ok(peer.is_superseded() || peer.is_contested_there() || incarnation::waits(tx, peer)?)
 }
@@ -290,22 +299,22 @@ pub(crate) fn outgoing(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<Opti
     }
 
     let sweep = row.open_sweep(tx, peer)?.cloned();
-    let (loans, versions): (Vec<Recalled>, Vec<u64>) =
+    let (revocations, versions): (Vec<Recalled>, Vec<u64>) =
         row.open_loans(tx, peer)?.into_iter().unzip();
-    if loans.is_empty() && sweep.is_none() {
+    if revocations.is_empty() && sweep.is_none() {
         tx.delete(&Key::recalls(peer.id));
         return Ok(None);
     }
 
     Recalls::change(tx, peer.id, |row| {
         row.loans
-            .retain(|loan| versions.binary_search(&loan.version).is_ok());
+            .retain(|listed| versions.binary_search(&listed.version).is_ok());
         row.sweep.clone_from(&sweep);
     })?;
 
     let binding = peer.recall_binding(Direction::Given);
     let sign = |bytes: &[u8]| peer.sign(tx, Recall::SIGNED_AS, bytes);
-    let recall = Recall::new(loans, sweep.map(|open| open.sweep), &binding, sign);
+    let recall = Recall::new(revocations, sweep.map(|open| open.sweep), &binding, sign);
     let first_left_out = versions.get(recall.loans.len());
     Ok(Some(Outgoing {
         recall,
@@ -313,34 +322,32 @@ pub(crate) fn outgoing(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<Opti
     }))
 }
 
-/// Records a verified receipt of a recall of ours. Returns whether it says anything new.
+/// Records a verified receipt of a recall of ours. Returns whether it changed anything.
 pub(crate) fn record_receipt(
     tx: &mut Tx<'_>,
     peer: &Relationship,
     sent: &Outgoing,
     receipt: &Receipt,
 ) -> StoreResult<bool> {
-    let before = tx.written();
+    let written_before = tx.written();
     let mut ended = Vec::new();
-    for (loan, outcome) in sent.recall.loans.iter().zip(&receipt.outcomes) {
-        let Some(mut grant) = Grant::find_as(tx, peer.id, loan.revoked.grant, Direction::Given)?
+    for (recalled, outcome) in sent.recall.loans.iter().zip(&receipt.outcomes) {
+        let Some(mut grant) =
+            Grant::find_as(tx, peer.id, recalled.revoked.grant, Direction::Given)?
         else {
             continue;
         };
 
-        let selectors = &loan.revoked.selectors;
+        let selectors = &recalled.revoked.selectors;
+        let is_unpurged = |index: &u16| !grant.selectors[usize::from(*index)].purged;
         match outcome {
             LoanOutcome::Ended => ended.push(grant.id),
-            LoanOutcome::Purged
-                if selectors
-                    .iter()
-                    .any(|place| !grant.selectors[usize::from(*place)].purged) =>
-            {
+            LoanOutcome::Purged if selectors.iter().any(is_unpurged) => {
                 grant.purged(tx, selectors);
                 grant_history::of_purge(tx, peer, &grant, tx.wall());
             }
-            // The holder takes nothing more from our log, so it will never hear of this grant from
-            // us.
+            // The holder accepts nothing more from our log, so it will never learn of this grant
+            // from us.
             LoanOutcome::Unknown if peer.is_superseded() && !grant.is_lost() => {
                 grant.lost.extend(grant.awaited());
                 grant.save(tx);
@@ -350,8 +357,8 @@ pub(crate) fn record_receipt(
     }
 
     Recalls::change(tx, peer.id, |row| {
-        for loan in &mut row.loans {
-            loan.is_delivered |= loan.version <= sent.version && ended.contains(&loan.grant);
+        for listed in &mut row.loans {
+            listed.is_delivered |= listed.version <= sent.version && ended.contains(&listed.grant);
         }
         row.sweep
             .take_if(|open| Some(open.sweep) == sent.recall.sweep);
@@ -359,10 +366,10 @@ pub(crate) fn record_receipt(
     if let Some(sweep) = sent.recall.sweep
         && may_lack_loans(tx, peer)?
     {
-        let own = log::own(tx, peer)?;
-        sweeps::note_receipt(tx, peer.id, own.log, sweep)?;
+        let own_log = log::own(tx, peer)?;
+        sweeps::note_receipt(tx, peer.id, own_log.log, sweep)?;
     }
-    Ok(tx.written() != before)
+    Ok(tx.written() != written_before)
 }
 
 /// Applies a peer's verified recall. Repeating one changes nothing.
@@ -378,24 +385,24 @@ pub(crate) fn apply(
         let at = sweep.at.min(tx.wall());
         for mut grant in Grant::open_with(tx, peer.id)? {
             if grant.direction == Direction::Held && grant.mode != Mode::Give {
-                let places = grant.live_selectors();
-                holding::end_selectors(tx, peer, &mut grant, &places, at)?;
+                let indexes = grant.live_selectors();
+                holding::end_selectors(tx, peer, &mut grant, &indexes, at)?;
             }
         }
     }
 
     let mut outcomes = Vec::new();
-    for loan in &recall.loans {
-        let Some(mut grant) = Grant::find_as(tx, peer.id, loan.revoked.grant, Direction::Held)?
+    for recalled in &recall.loans {
+        let Some(mut grant) = Grant::find_as(tx, peer.id, recalled.revoked.grant, Direction::Held)?
         else {
             outcomes.push(LoanOutcome::Unknown);
             continue;
         };
 
-        let mut places = grant.live_selectors();
-        places.retain(|place| loan.revoked.selectors.contains(place));
-        let at = loan.at.min(tx.wall());
-        holding::end_selectors(tx, peer, &mut grant, &places, at)?;
+        let mut indexes = grant.live_selectors();
+        indexes.retain(|index| recalled.revoked.selectors.contains(index));
+        let at = recalled.at.min(tx.wall());
+        holding::end_selectors(tx, peer, &mut grant, &indexes, at)?;
         outcomes.push(if grant.purge == Purge::Confirmed {
             LoanOutcome::Purged
         } else {

@@ -1,8 +1,9 @@
-//! Those to whom a company hands lent values, such as its carrier (docs/PROTOCOL.md §10.7).
+//! The third parties to which a company passes lent values, such as its carrier (docs/PROTOCOL.md
+//! §10.7).
 //!
 //! A company lists them for each purpose, and each new ask names those who would get any of its
 //! fields. The grant repeats them for what is lent. Only that repetition allows anything, so the
-//! list never widens a running loan.
+//! list never widens an existing grant.
 
 use serde::{Deserialize, Serialize};
 
@@ -27,7 +28,7 @@ use crate::{
 };
 
 impl Recipient {
-    /// A recipient that has been handed nothing yet.
+    /// A recipient to which nothing has been passed yet.
     #[must_use]
     pub fn new(name: String, site: String, selectors: Vec<Selector>) -> Self {
         Self {
@@ -39,76 +40,88 @@ impl Recipient {
         }
     }
 
+    /// Whether one of its selectors equals or covers this one.
     fn gets(&self, selector: &Selector) -> bool {
         let covers = |own: &Selector| matches!(selector, Selector::Field(path) if own.covers(path));
         self.selectors
             .iter()
             .any(|own| own == selector || covers(own))
     }
+
+    /// A copy with only those of `selectors` that it receives. `None` if there are none.
+    fn narrowed_to(&self, selectors: &[&Selector]) -> Option<Self> {
+        let received = selectors
+            .iter()
+            .copied()
+            .filter(|selector| self.gets(selector));
+        let selectors: Vec<_> = received.take(RECIPIENT_SELECTORS_MAX).cloned().collect();
+        if selectors.is_empty() {
+            return None;
+        }
+
+        let mut passed = self.passed.clone();
+        passed.retain(|selector| selectors.contains(selector));
+        let passed_at = if passed.is_empty() {
+            None
+        } else {
+            self.passed_at
+        };
+        Some(Self {
+            selectors,
+            passed,
+            passed_at,
+            ..self.clone()
+        })
+    }
 }
 
 /// Those of the recipients who get any of these selectors, each with only these.
 pub(crate) fn of_selectors<'s>(
-    all: &[Recipient],
+    recipients: &[Recipient],
     selectors: impl IntoIterator<Item = &'s Selector>,
 ) -> Vec<Recipient> {
-    let selectors = Vec::from_iter(selectors);
-    let narrow = |one: &Recipient| {
-        let own = selectors
-            .iter()
-            .copied()
-            .filter(|selector| one.gets(selector));
-        let own = Vec::from_iter(own.take(RECIPIENT_SELECTORS_MAX).cloned());
-        let passed = Vec::from_iter(
-            one.passed
-                .iter()
-                .filter(|passed| own.contains(passed))
-                .cloned(),
-        );
-        let passed_at = if passed.is_empty() {
-            None
-        } else {
-            one.passed_at
-        };
-
-        (!own.is_empty()).then(|| Recipient {
-            selectors: own,
-            passed,
-            passed_at,
-            ..one.clone()
-        })
-    };
-    all.iter().filter_map(narrow).collect()
+    let selectors: Vec<_> = selectors.into_iter().collect();
+    recipients
+        .iter()
+        .filter_map(|recipient| recipient.narrowed_to(&selectors))
+        .collect()
 }
 
-/// Whether everybody among `wanted` who gets this selector is also among `known` for it.
-pub(crate) fn are_among(wanted: &[Recipient], known: &[Recipient], selector: &Selector) -> bool {
-    let is_known = |one: &Recipient| {
-        known
-            .iter()
-            .any(|other| other.name == one.name && other.site == one.site && other.gets(selector))
+/// Whether everybody among `required` who gets this selector is also among `listed` for it.
+pub(crate) fn are_among(required: &[Recipient], listed: &[Recipient], selector: &Selector) -> bool {
+    let is_listed = |recipient: &Recipient| {
+        listed.iter().any(|other| {
+            other.name == recipient.name && other.site == recipient.site && other.gets(selector)
+        })
     };
-    wanted.iter().filter(|one| one.gets(selector)).all(is_known)
+    required
+        .iter()
+        .filter(|recipient| recipient.gets(selector))
+        .all(is_listed)
 }
 
 /// The extra for a body with these selectors, if there is any recipient.
 pub(crate) fn extra<'s>(
-    all: &[Recipient],
+    recipients: &[Recipient],
     selectors: impl IntoIterator<Item = &'s Selector>,
 ) -> Option<NamedRecipients> {
-    let selectors = Vec::from_iter(selectors);
-    let named = |one: &Recipient| {
-        let places = (0..)
+    if recipients.is_empty() {
+        return None;
+    }
+
+    let selectors: Vec<_> = selectors.into_iter().collect();
+    let mut named = Vec::new();
+    for recipient in recipients {
+        let received = (0..)
             .zip(&selectors)
-            .filter(|(_, selector)| one.selectors.contains(selector));
-        let selectors = places.map(|(place, _)| place).collect();
-        NamedRecipient {
-            name: one.name.clone(),
-            site: one.site.clone(),
-            selectors,
-        }
-    };
-    (!all.is_empty()).then(|| NamedRecipients(all.iter().map(named).collect()))
+            .filter(|(_, selector)| recipient.selectors.contains(selector));
+        named.push(NamedRecipient {
+            name: recipient.name.clone(),
+            site: recipient.site.clone(),
+            selectors: received.map(|(index, _)| index).collect(),
+        });
+    }
+    Some(NamedRecipients(named))
 }
 
 /// Reads the extra of a body with these selectors. An index without a selector names nothing.
@@ -116,28 +129,29 @@ pub(crate) fn heard<'s>(
     extra: Option<NamedRecipients>,
     selectors: impl IntoIterator<Item = &'s Selector>,
 ) -> Vec<Recipient> {
-    let selectors = Vec::from_iter(selectors);
-    let read = |one: NamedRecipient| {
-        let own = one
+    let selectors: Vec<_> = selectors.into_iter().collect();
+    let NamedRecipients(all_named) = extra.unwrap_or_default();
+
+    let mut recipients = Vec::new();
+    for named in all_named {
+        let received: Vec<_> = named
             .selectors
             .iter()
-            .filter_map(|place| selectors.get(usize::from(*place)).copied());
-        let own = Vec::from_iter(own.cloned());
-        (!own.is_empty()).then(|| Recipient::new(one.name, one.site, own))
-    };
-
-    extra
-        .unwrap_or_default()
-        .0
-        .into_iter()
-        .filter_map(read)
-        .collect()
+            .filter_map(|index| selectors.get(usize::from(*index)).copied())
+            .cloned()
+            .collect();
+        if !received.is_empty() {
+            recipients.push(Recipient::new(named.name, named.site, received));
+        }
+    }
+    recipients
 }
 
 /// What they add to the weight of an ask or a grant in a peer's budget.
-pub(crate) fn weight(all: &[Recipient]) -> u64 {
-    all.iter()
-        .map(|one| budget::weight(&one.selectors, &[&one.name, &one.site]))
+pub(crate) fn weight(recipients: &[Recipient]) -> u64 {
+    recipients
+        .iter()
+        .map(|recipient| budget::weight(&recipient.selectors, &[&recipient.name, &recipient.site]))
         .sum()
 }
 
@@ -151,26 +165,31 @@ fn key(purpose: &str) -> Key {
     Key::meta(&format!("recipients/{purpose}"))
 }
 
-/// Our recipients for a purpose.
+/// Loads our recipients for a purpose.
 pub(crate) fn ours(tx: &Tx<'_>, purpose: &str) -> StoreResult<Vec<Recipient>> {
     Ok(tx.get::<Row>(&key(purpose))?.unwrap_or_default().0)
 }
 
-fn save(tx: &mut Tx<'_>, purpose: &str, all: Vec<Recipient>) {
-    if all.is_empty() {
+fn save(tx: &mut Tx<'_>, purpose: &str, recipients: Vec<Recipient>) {
+    if recipients.is_empty() {
         tx.delete(&key(purpose));
     } else {
-        tx.put(&key(purpose), &Row(all));
+        tx.put(&key(purpose), &Row(recipients));
     }
     SHARED.changed(tx, purpose);
 }
 
+/// Loads our recipients for all purposes, each with its purpose.
 fn listed(tx: &Tx<'_>) -> StoreResult<Vec<(&'static str, Recipient)>> {
-    let mut all = Vec::new();
+    let mut recipients = Vec::new();
     for purpose in Purpose::all() {
-        all.extend(ours(tx, purpose)?.into_iter().map(|one| (purpose, one)));
+        recipients.extend(
+            ours(tx, purpose)?
+                .into_iter()
+                .map(|recipient| (purpose, recipient)),
+        );
     }
-    Ok(all)
+    Ok(recipients)
 }
 
 /// All shards of a company have the same list for each purpose.
@@ -178,25 +197,17 @@ pub(crate) const SHARED: Sort = Sort {
     word: "recipients",
     rank: 15,
     ids: |tx| {
-        let mut purposes = Vec::from_iter(
-            listed(tx)?
-                .into_iter()
-                .map(|(purpose, _)| purpose.to_owned()),
-        );
+        let mut purposes: Vec<_> = listed(tx)?
+            .into_iter()
+            .map(|(purpose, _)| purpose.to_owned())
+            .collect();
         purposes.dedup();
         Ok(purposes)
     },
     read: |tx, purpose| Ok(tx.get::<Row>(&key(purpose))?.map(|row| row.encode())),
     adopt: |tx, purpose, bytes| {
-        save(
-            tx,
-            purpose,
-            bytes
-                .map(shared::decode::<Row>)
-                .transpose()?
-                .unwrap_or_default()
-                .0,
-        );
+        let Row(recipients) = bytes.map(shared::decode).transpose()?.unwrap_or_default();
+        save(tx, purpose, recipients);
         Ok(())
     },
 };
@@ -205,10 +216,11 @@ pub(crate) const SHARED: Sort = Sort {
 /// purpose.
 #[derive(Debug)]
 pub enum OurRecipients {
+    /// Changes nothing.
     List,
     /// Adds one for a purpose, or replaces the one of the same name there.
     Add(Purpose, Recipient),
-    /// Removes the name from all purposes. Running loans go on naming it.
+    /// Removes the name from all purposes. Existing grants go on naming it.
     Remove(String),
 }
 
@@ -220,27 +232,30 @@ impl Task for OurRecipients {
         match self {
             Self::List => {}
             Self::Add(purpose, new) => add(tx, purpose.as_str(), new)?,
-            Self::Remove(name) => {
-                let mut fitting = listed(tx)?;
-                fitting.retain(|(_, one)| one.name == name);
-                if fitting.is_empty() {
-                    return Err(Refusal::NoRecipient {
-                        name: name.chars().take(NAME_MAX_BYTES).collect(),
-                    }
-                    .into());
-                }
-
-                for (purpose, _) in fitting {
-                    let mut all = ours(tx, purpose)?;
-                    all.retain(|one| one.name != name);
-                    save(tx, purpose, all);
-                }
-            }
+            Self::Remove(name) => remove(tx, &name)?,
         }
         Ok(listed(tx)?)
     }
 }
 
+/// Removes the recipient of this name from all purposes.
+fn remove(tx: &mut Tx<'_>, name: &str) -> StepResult<()> {
+    let mut matches = listed(tx)?;
+    matches.retain(|(_, recipient)| recipient.name == name);
+    if matches.is_empty() {
+        let name = name.chars().take(NAME_MAX_BYTES).collect();
+        return Err(Refusal::NoRecipient { name }.into());
+    }
+
+    for (purpose, _) in matches {
+        let mut recipients = ours(tx, purpose)?;
+        recipients.retain(|recipient| recipient.name != name);
+        save(tx, purpose, recipients);
+    }
+    Ok(())
+}
+
+/// Validates a recipient, and adds it or replaces the one of the same name.
 fn add(tx: &mut Tx<'_>, purpose: &str, new: Recipient) -> StepResult<()> {
     if !is_recipient_name(&new.name)
         || !new.name.contains(char::is_alphanumeric)
@@ -263,18 +278,18 @@ fn add(tx: &mut Tx<'_>, purpose: &str, new: Recipient) -> StepResult<()> {
         .into());
     }
 
-    let mut all = ours(tx, purpose)?;
-    match all.binary_search_by(|known| known.name.cmp(&new.name)) {
-        Ok(index) => all[index] = new,
-        Err(_) if all.len() >= RECIPIENTS_MAX => {
+    let mut recipients = ours(tx, purpose)?;
+    match recipients.binary_search_by(|known| known.name.cmp(&new.name)) {
+        Ok(index) => recipients[index] = new,
+        Err(_) if recipients.len() >= RECIPIENTS_MAX => {
             return Err(Refusal::TooManyRecipients {
                 most: RECIPIENTS_MAX as u64,
             }
             .into());
         }
-        Err(index) => all.insert(index, new),
+        Err(index) => recipients.insert(index, new),
     }
 
-    save(tx, purpose, all);
+    save(tx, purpose, recipients);
     Ok(())
 }

@@ -28,40 +28,38 @@ pub(crate) fn take_back(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     grant: &mut Grant,
-    places: &[u16],
+    indexes: &[u16],
 ) -> StepResult<RevokedGrant> {
     // The entry precedes whatever replaces the dropped payloads, so that nothing later appears to
     // be lent under these selectors.
-    grant.revoked_in = log::own(tx, relationship).map(|own| Some((own.log, own.next)))?;
-    log::append(
-        tx,
-        relationship,
-        &Revoked {
-            grant: grant.id,
-            selectors: places.to_vec(),
-        },
-        None,
-    )?;
+    let own_log = log::own(tx, relationship)?;
+    grant.revoked_in = Some((own_log.log, own_log.next));
+    let body = Revoked {
+        grant: grant.id,
+        selectors: indexes.to_vec(),
+    };
+    log::append(tx, relationship, &body, None)?;
+
     Recalls::add_loan(tx, grant)?;
-    stop_lending(tx, relationship, grant, places)
+    stop_lending(tx, relationship, grant, indexes)
 }
 
-/// Ends these selectors locally, without telling the peer.
+/// Ends these selectors locally, without notifying the peer.
 pub(crate) fn stop_lending(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     grant: &mut Grant,
-    places: &[u16],
+    indexes: &[u16],
 ) -> StepResult<RevokedGrant> {
     let at = tx.wall();
-    for place in places {
-        grant.selectors[usize::from(*place)].taken_back = Some(at);
+    for index in indexes {
+        grant.selectors[usize::from(*index)].taken_back = Some(at);
     }
 
-    drop_keys_and_followers(tx, grant, places)?;
-    grant.backfill.retain(|(place, _)| !places.contains(place));
+    drop_keys_and_followers(tx, grant, indexes)?;
+    grant.backfill.retain(|(index, _)| !indexes.contains(index));
     let remaining = grant.live_selectors();
-    withdraw_flights(tx, relationship, grant, places)?;
+    withdraw_flights(tx, relationship, grant, indexes)?;
     grant.purge = Purge::Awaited;
     if remaining.is_empty() {
         grant.ended = Some(Ended::Revoked { at });
@@ -73,20 +71,20 @@ pub(crate) fn stop_lending(
     Ok(RevokedGrant {
         mode: grant.mode,
         grant: grant.id.to_string(),
-        selectors: grant.selectors_at(places),
+        selectors: grant.selectors_at(indexes),
         at,
         delivered_through: grant.delivered_through,
     })
 }
 
-fn drop_keys_and_followers(tx: &mut Tx<'_>, grant: &Grant, places: &[u16]) -> StoreResult<()> {
-    for place in places {
+fn drop_keys_and_followers(tx: &mut Tx<'_>, grant: &Grant, indexes: &[u16]) -> StoreResult<()> {
+    for index in indexes {
         tx.delete(&Key::follower(
-            tx.selector_tag(grant.selector(*place)),
+            tx.selector_tag(grant.selector(*index)),
             grant.id,
         ));
     }
-    destroy_keys(tx, grant.scoped(), places)
+    destroy_keys(tx, grant.scoped(), indexes)
 }
 
 /// Drops this grant's unacknowledged payloads. Cells of other selectors in them become due again,
@@ -95,7 +93,7 @@ fn withdraw_flights(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     grant: &mut Grant,
-    places: &[u16],
+    indexes: &[u16],
 ) -> StepResult<()> {
     let log = log::own(tx, relationship)?.log;
     for sequence in std::mem::take(&mut grant.unacknowledged) {
@@ -106,24 +104,23 @@ fn withdraw_flights(
         };
 
         if let Some(cells) = wire.read::<Cells>() {
-            for cell in cells
-                .cells
-                .iter()
-                .filter(|cell| !places.contains(&cell.selector))
-            {
-                delivery::due_again(tx, grant, cell)?;
+            for cell in &cells.cells {
+                if !indexes.contains(&cell.selector) {
+                    delivery::due_again(tx, grant, cell)?;
+                }
             }
         } else if wire.kind == Granted::KIND {
             destroy_keys(tx, grant.scoped(), &grant.live_selectors())?;
         } else if let Some(keys) = wire.read::<KeysChanged>() {
-            for (place, _) in keys.keys {
-                destroy_keys(tx, grant.scoped(), &[place])?;
+            for (index, _) in keys.keys {
+                destroy_keys(tx, grant.scoped(), &[index])?;
             }
         }
     }
     Ok(())
 }
 
+/// Deletes what an ended grant still had to deliver, and the versions that it lent once.
 fn drop_due(tx: &mut Tx<'_>, grant: &Grant) -> StoreResult<()> {
     if grant.mode == Mode::Once {
         tx.delete(&Key::lent_once(grant.id));
@@ -147,8 +144,8 @@ pub(crate) fn still_lent(
         if grant.direction != Direction::Given || !grant.is_active(tx.wall()) {
             continue;
         }
-        for place in grant.live_selectors() {
-            let lent = grant.selector(place);
+        for index in grant.live_selectors() {
+            let lent = grant.selector(index);
             if selectors.iter().any(|selector| overlap(lent, selector)) {
                 found.push((grant.id.to_string(), lent.clone()));
             }
@@ -165,10 +162,10 @@ pub(crate) fn close_expired(
     grant: &mut Grant,
     end: Timestamp,
 ) -> StepResult<()> {
-    let places = grant.live_selectors();
+    let indexes = grant.live_selectors();
     grant.ended = Some(Ended::Expired { at: end });
-    withdraw_flights(tx, relationship, grant, &places)?;
-    drop_keys_and_followers(tx, grant, &places)?;
+    withdraw_flights(tx, relationship, grant, &indexes)?;
+    drop_keys_and_followers(tx, grant, &indexes)?;
     grant.backfill.clear();
     grant.purge = Purge::Awaited;
     drop_due(tx, grant)?;

@@ -49,8 +49,11 @@ const LOGINS_MAX: usize = 256;
 )]
 #[strum(serialize_all = "snake_case")]
 pub enum Role {
+    /// Looks at customers, and changes nothing.
     View,
+    /// Also does the daily work with customers.
     Serve,
+    /// May do everything.
     Owner,
 }
 
@@ -61,7 +64,7 @@ impl Role {
         self.into()
     }
 
-    /// The case that a word names.
+    /// Parses the word that [`Self::as_str`] returns.
     #[must_use]
     pub fn parse(word: &str) -> Option<Self> {
         word.parse().ok()
@@ -71,7 +74,9 @@ impl Role {
 /// A password's Argon2id hash, with its salt.
 #[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PasswordHash {
+    /// The random salt.
     pub salt: [u8; 32],
+    /// The hash of the password with that salt.
     pub hash: [u8; 32],
 }
 
@@ -84,28 +89,34 @@ impl fmt::Debug for PasswordHash {
 /// One employee's login.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Login {
+    /// Its id.
     pub id: LoginId,
+    /// The name with which the employee signs in, in any capitals.
     pub name: String,
+    /// What the employee may do.
     pub role: Role,
+    /// When it was added.
     pub since: Timestamp,
+    /// The hash of its password.
     pub password: PasswordHash,
 }
 
 impl Coded for Login {}
 
 impl Login {
-    /// All logins, by name.
+    /// Loads all logins, sorted by name.
     pub(crate) fn all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
-        let mut all = tx.rows::<Self>(&Key::table(Table::Logins))?;
-        all.sort_by_cached_key(|login| login.name.to_lowercase());
-        Ok(all)
+        let mut logins = tx.rows::<Self>(&Key::table(Table::Logins))?;
+        logins.sort_by_cached_key(|login| login.name.to_lowercase());
+        Ok(logins)
     }
 
-    /// The login of this id, unless it was removed or waits for the review after a restore.
+    /// Loads the login with this id. Refuses if it was removed or waits for the review after a
+    /// restore.
     pub(crate) fn working(tx: &Tx<'_>, id: LoginId) -> StepResult<Self> {
-        let is_off = Unreviewed::of(tx)?.has(id);
+        let is_unreviewed = Unreviewed::of(tx)?.has(id);
         match tx.get::<Self>(&Key::login(id.into()))? {
-            Some(login) if !is_off => Ok(login),
+            Some(login) if !is_unreviewed => Ok(login),
             _ => Err(Refusal::LoginRefused {}.into()),
         }
     }
@@ -168,12 +179,14 @@ impl Task for NameAccounts {
 
         let path: FieldPath = OWN_ACCOUNT.parse().expect("it is a path");
         let stored = record::present(tx, &path)?;
-        let typed = stored.map(|own| own.value.to_string()).unwrap_or_default();
-        let own = typed
+        let typed = stored
+            .map(|present| present.value.to_string())
+            .unwrap_or_default();
+        let own_iban = typed
             .split_whitespace()
             .collect::<String>()
             .to_ascii_uppercase();
-        if self.0.iter().all(|named| *named == own) {
+        if self.0.iter().all(|iban| *iban == own_iban) {
             Ok(())
         } else {
             Err(Refusal::OwnerNamesAccounts {}.into())
@@ -192,10 +205,10 @@ pub(crate) const SHARED: Sort = Sort {
             .collect())
     },
     read: |tx, id| {
-        let login = LoginId::whole(id)
-            .map(|id| tx.get::<Login>(&Key::login(id.into())))
-            .transpose()?
-            .flatten();
+        let Some(id) = LoginId::whole(id) else {
+            return Ok(None);
+        };
+        let login = tx.get::<Login>(&Key::login(id.into()))?;
         Ok(login.map(|login| login.encode()))
     },
     adopt: |tx, id, bytes| {
@@ -208,7 +221,8 @@ pub(crate) const SHARED: Sort = Sort {
     },
 };
 
-/// Lists the logins by name, each after whether it waits for the review after a restore.
+/// Lists the logins by name. The flag beside each says whether it waits for the review after a
+/// restore.
 #[derive(Debug)]
 pub struct ListLogins;
 
@@ -228,8 +242,11 @@ impl Task for ListLogins {
 /// Adds a login.
 #[derive(Debug)]
 pub struct AddLogin {
+    /// Up to 64 bytes, beginning with a letter or a digit.
     pub name: String,
+    /// What the employee may do.
     pub role: Role,
+    /// The hash of the password.
     pub password: PasswordHash,
 }
 
@@ -283,12 +300,12 @@ impl Task for RemoveLogin {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Login> {
-        let mut named = Login::named(tx, &self.0)?;
-        for login in &named {
+        let mut logins = Login::named(tx, &self.0)?;
+        for login in &logins {
             tx.delete(&Key::login(login.id.into()));
             SHARED.changed(tx, &login.id.long());
         }
-        Ok(named.pop().ok_or_else(|| Refusal::NoLogin {
+        Ok(logins.pop().ok_or_else(|| Refusal::NoLogin {
             name: self.0.chars().take(NAME_MAX_BYTES).collect(),
         })?)
     }
@@ -298,7 +315,9 @@ impl Task for RemoveLogin {
 /// right one.
 #[derive(Debug)]
 pub struct FindLogin {
+    /// The login's name, in any capitals.
     pub name: String,
+    /// The secret that a proxy presented, if one names the employee.
     pub proxy: Option<ProxySecret>,
 }
 
@@ -306,12 +325,11 @@ impl Task for FindLogin {
     type Output = Option<Login>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Option<Login>> {
-        if let Some(shown) = self.proxy
-            && !tx
-                .get::<ProxySecret>(&ProxySecret::key())?
-                .is_some_and(|known| ct_eq(&known.0, &shown.0))
-        {
-            return Ok(None);
+        if let Some(ProxySecret(presented)) = self.proxy {
+            let stored = tx.get::<ProxySecret>(&ProxySecret::key())?;
+            if !stored.is_some_and(|ProxySecret(stored)| ct_eq(&stored, &presented)) {
+                return Ok(None);
+            }
         }
 
         let unreviewed = Unreviewed::of(tx)?;
@@ -329,11 +347,13 @@ pub struct ProxySecret([u8; 32]);
 impl Coded for ProxySecret {}
 
 impl ProxySecret {
+    /// Hashes a secret.
     #[must_use]
     pub fn of(secret: &[u8]) -> Self {
         Self(sha256(&[b"allod/proxy-secret/1", secret]))
     }
 
+    /// The key of its row.
     pub(crate) fn key() -> Key {
         Key::meta("proxy")
     }

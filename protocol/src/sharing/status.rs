@@ -1,5 +1,5 @@
-//! Derives how far a loan, its end or a message has come, from what the peer and the markets have
-//! said (`docs/PROTOCOL.md` §15.5). Every status that a user reads comes from here.
+//! Derives how far a grant, its end or a message has come, from what the peer and the markets have
+//! acknowledged (`docs/PROTOCOL.md` §15.5). Every status that a user reads comes from here.
 
 use crate::{
     model::{id::LogId, time::Timestamp},
@@ -20,10 +20,10 @@ use crate::{
     },
 };
 
-/// What is known of one peer's side.
+/// What is known about what has reached one peer.
 pub(crate) struct Evidence {
     own: OwnLog,
-    /// How far a market says that it keeps our present log for the peer.
+    /// The sequence up to which a market stores our present log for the peer.
     stored_through: u64,
     is_doubted: bool,
     pub(crate) recalls: Recalls,
@@ -33,22 +33,24 @@ pub(crate) struct Evidence {
 
 impl Evidence {
     pub(crate) fn of(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Self> {
-        let mut own = log::own(tx, peer)?;
+        let mut own_log = log::own(tx, peer)?;
         if peer.is_doubted() {
             // Whoever acknowledged it may be a thief.
-            own.acknowledged = 0;
+            own_log.acknowledged = 0;
         }
 
-        let is_collected =
-            own.is_ahead() && peer.boxes.is_shared() && !peer.is_doubted() && !peer.is_superseded();
-        let stored_through = if is_collected {
+        let uses_market = own_log.is_ahead()
+            && peer.boxes.is_shared()
+            && !peer.is_doubted()
+            && !peer.is_superseded();
+        let stored_through = if uses_market {
             Postings::of(tx, peer.id)?.stored_through
         } else {
             0
         };
         let recalls = Recalls::of(tx, peer.id)?;
         Ok(Self {
-            own,
+            own: own_log,
             stored_through,
             is_doubted: peer.is_doubted(),
             recalls,
@@ -67,8 +69,8 @@ impl Evidence {
         }
     }
 
-    /// How far a grant of ours has come with its values, or else its end if any of it was taken
-    /// back unconfirmed.
+    /// How far a grant of ours has come with its values, or else its end if a revocation is
+    /// unconfirmed.
     pub(crate) fn of_grant(&self, tx: &Tx<'_>, grant: &Grant) -> StoreResult<Delivery> {
         if grant.ended.is_some() || grant.purge == Purge::Awaited {
             return Ok(self.of_end(grant));
@@ -77,14 +79,12 @@ impl Evidence {
             return Ok(Delivery::Queued);
         }
 
-        let newest = grant
-            .unacknowledged
-            .iter()
-            .max()
-            .map(|sequence| (self.own.log, *sequence));
-        Ok(newest
-            .or(grant.granted_in)
-            .map_or(Delivery::Delivered, |entry| self.of_entry(entry)))
+        let newest_in_flight = grant.unacknowledged.iter().max();
+        let last_entry = match newest_in_flight {
+            Some(sequence) => Some((self.own.log, *sequence)),
+            None => grant.granted_in,
+        };
+        Ok(last_entry.map_or(Delivery::Delivered, |entry| self.of_entry(entry)))
     }
 
     /// How far the end of a grant of ours has come, or that of some of its selectors.
@@ -99,27 +99,27 @@ impl Evidence {
         let by_log = grant
             .revoked_in
             .map_or(Delivery::Queued, |entry| self.of_entry(entry));
-        by_log.max(
-            self.recalls
-                .delivery_of_loan(grant.id)
-                .unwrap_or(Delivery::Queued),
-        )
+        let by_recall = self
+            .recalls
+            .delivery_of_loan(grant.id)
+            .unwrap_or(Delivery::Queued);
+        by_log.max(by_recall)
     }
 
     /// Whether we ended all or part of a grant early, and the holder may have a copy and has not
-    /// heard of the end.
+    /// received the end.
     pub(crate) fn is_untold(&self, grant: &Grant, now: Timestamp) -> bool {
         let was_sent = grant.delivered_through > 0 || self.may_lack_loans;
         let has_copy = matches!(grant.mode, Mode::Follow | Mode::Once) && was_sent;
-        let is_agreed = matches!(grant.ended, Some(Ended::Expired { at }) if at <= now);
+        let has_expired_anyway = matches!(grant.ended, Some(Ended::Expired { at }) if at <= now);
         let is_early = grant.revoked_in.is_some() || grant.ended_early(now);
         let is_awaited = grant.direction == Direction::Given && grant.purge == Purge::Awaited;
-        let is_unknown_there = grant.is_lost() && !self.is_doubted;
+        let is_unknown_to_holder = grant.is_lost() && !self.is_doubted;
         is_awaited
             && has_copy
             && is_early
-            && !is_agreed
-            && !is_unknown_there
+            && !has_expired_anyway
+            && !is_unknown_to_holder
             && self.of_end(grant) < Delivery::Delivered
     }
 }

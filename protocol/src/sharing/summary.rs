@@ -2,12 +2,12 @@
 //!
 //! Each is one text in a field of the record `summary/payments`, so it is shown and lent like any
 //! other field. It exists only while it is asked for or lent, and does not change during that time:
-//! a loan is read live, and nothing may leave that the person has not seen.
+//! a grant is read live, and nothing may leave that the person has not seen.
 
 use crate::{
     model::{
         answer::SOURCE_COMPUTED,
-        path::{FieldName, FieldPath, RecordPath},
+        path::{FieldPath, RecordPath},
         refusal::Refusal,
         value::Value,
     },
@@ -33,7 +33,12 @@ pub enum Summary {
     /// `months`: the spending and income of each recent month.
     Months,
     /// `month_YYYY_MM`: one month's spending by category.
-    Month { year: i16, month: i8 },
+    Month {
+        /// From 1900 to 2199.
+        year: i16,
+        /// From 1 to 12.
+        month: i8,
+    },
 }
 
 impl Summary {
@@ -46,7 +51,11 @@ impl Summary {
     /// The summary at this path.
     #[must_use]
     pub fn at(path: &FieldPath) -> Option<Self> {
-        match Self::is_record(&path.record).then(|| path.field.as_str())? {
+        if !Self::is_record(&path.record) {
+            return None;
+        }
+
+        match path.field.as_str() {
             "regular" => Some(Self::Regular),
             "months" => Some(Self::Months),
             name => {
@@ -61,8 +70,8 @@ impl Summary {
     }
 }
 
-/// Removes the summaries that no open ask and no running loan covers, and then writes these texts.
-/// A summary that is covered, for whichever peer, stays as it is.
+/// Removes the summaries that no open ask and no open grant covers, and then writes these texts. A
+/// summary that is covered, for whichever peer, stays as it is.
 #[derive(Debug)]
 pub struct Renew(pub Vec<(FieldPath, Value)>);
 
@@ -81,24 +90,18 @@ impl Task for Renew {
         asks.retain(|ask| ask.direction == AskDirection::In && ask.state == AskState::Open);
         grants.retain(|grant| grant.direction == Direction::Given && !grant.is_over());
         let is_free = |path: &FieldPath| {
-            !asks
+            let is_asked = asks
                 .iter()
                 .flat_map(Ask::selectors)
-                .any(|selector| selector.covers(path))
-                && !grants.iter().any(|grant| covers(grant, path))
+                .any(|selector| selector.covers(path));
+            !is_asked && !grants.iter().any(|grant| covers(grant, path))
         };
-        let fields = row
-            .iter()
-            .flat_map(|row| &row.fields)
-            .filter(|field| field.source == SOURCE_COMPUTED);
-        let stale: Vec<FieldName> = fields.map(|field| field.name.clone()).collect();
 
-        for name in stale
-            .into_iter()
-            .filter(|name| is_free(&record.field(name.clone())))
-        {
-            take_out(tx, &record, Some(&name))?;
-            Job::reseal(tx, tx.record_tag(&record)[0])?;
+        for field in row.iter().flat_map(|row| &row.fields) {
+            if field.source == SOURCE_COMPUTED && is_free(&record.field(field.name.clone())) {
+                take_out(tx, &record, Some(&field.name))?;
+                Job::reseal(tx, tx.record_tag(&record)[0])?;
+            }
         }
 
         for (path, text) in self.0.into_iter().filter(|(path, _)| is_free(path)) {

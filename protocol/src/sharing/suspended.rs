@@ -42,8 +42,8 @@ fn key(grant: &Grant) -> Key {
 /// Suspends every grant of ours that has a `*` selector.
 pub(crate) fn columns(tx: &mut Tx<'_>, kind: NodeKind) -> StepResult<()> {
     for mut grant in Grant::all_open(tx)? {
-        let places = grant.live_selectors();
-        let selectors = grant.selectors_at(&places);
+        let indexes = grant.live_selectors();
+        let selectors = grant.selectors_at(&indexes);
         let has_column = selectors
             .iter()
             .any(|selector| matches!(selector, Selector::Column { .. }));
@@ -52,7 +52,7 @@ pub(crate) fn columns(tx: &mut Tx<'_>, kind: NodeKind) -> StepResult<()> {
         }
 
         let relationship = Relationship::load(tx, grant.relationship)?;
-        take_back(tx, &relationship, &mut grant, &places)?;
+        take_back(tx, &relationship, &mut grant, &indexes)?;
         tx.put(&key(&grant), &SuspendedRow(selectors));
         if kind == NodeKind::Vendor && relationship.can_be_dialled() {
             tx.put(&Key::waiting(relationship.id), &PeerRef(relationship.id));
@@ -61,6 +61,7 @@ pub(crate) fn columns(tx: &mut Tx<'_>, kind: NodeKind) -> StepResult<()> {
     Ok(())
 }
 
+/// Whether any grant to this peer is suspended.
 pub(crate) fn any(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bool> {
     tx.has_any(&Key::all_suspended(peer))
 }
@@ -74,28 +75,21 @@ pub(crate) fn is(tx: &Tx<'_>, grant: &Grant) -> StoreResult<bool> {
 /// Ends the suspension, and returns the terms to lend again. It leaves out expired grants, and
 /// named fields that this peer may no longer get.
 pub(crate) fn resume(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<Terms>> {
-    let mut going = Vec::new();
+    let mut resumable = Vec::new();
     for (key, SuspendedRow(selectors)) in tx.scan_all::<SuspendedRow>(&Key::all_suspended(peer))? {
-        let grant = Grant::find(tx, peer, GrantId::from_bytes(key.sixteen(16)))?;
+        let grant = Grant::find(tx, peer, GrantId::from_bytes(key.second_id()))?;
         let grant = grant.ok_or_else(|| StoreFault::damaged("a suspended grant is missing"))?;
-        let waits = is(tx, &grant)?;
+        let is_resumable = is(tx, &grant)?;
         tx.delete(&key);
         let mut lent = Vec::with_capacity(selectors.len());
         for selector in selectors {
-            let may = match &selector {
-                Selector::Field(path) => {
-                    record::present(tx, path)?.is_some()
-                        && about::whose(tx, &path.record)?.goes_to(peer, &selector)
-                }
-                Selector::Column { .. } => true,
-            };
-            if may {
+            if is_still_lendable(tx, peer, &selector)? {
                 lent.push(selector);
             }
         }
 
-        if waits && !lent.is_empty() {
-            going.push(Terms {
+        if is_resumable && !lent.is_empty() {
+            resumable.push(Terms {
                 selectors: lent,
                 purpose: grant.purpose.clone(),
                 mode: grant.mode,
@@ -110,14 +104,23 @@ pub(crate) fn resume(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<T
             });
         }
     }
-    Ok(going)
+    Ok(resumable)
 }
 
-/// Revokes the `wanted` selectors of a suspended grant for good.
+/// Whether a selector is a column, or a field that still has a value and may go to this peer.
+fn is_still_lendable(tx: &Tx<'_>, peer: RelationshipId, selector: &Selector) -> StoreResult<bool> {
+    let Selector::Field(path) = selector else {
+        return Ok(true);
+    };
+    Ok(record::present(tx, path)?.is_some()
+        && about::whose(tx, &path.record)?.goes_to(peer, selector))
+}
+
+/// Revokes the `is_revoked` selectors of a suspended grant for good.
 pub(crate) fn end(
     tx: &mut Tx<'_>,
     grant: &Grant,
-    wanted: impl Fn(&Selector) -> bool,
+    is_revoked: impl Fn(&Selector) -> bool,
 ) -> StoreResult<Option<RevokedGrant>> {
     let Some(Ended::Revoked { at }) = grant.ended else {
         return Ok(None);
@@ -126,11 +129,12 @@ pub(crate) fn end(
         return Ok(None);
     };
 
-    let (selectors, left): (Vec<Selector>, Vec<Selector>) = selectors.into_iter().partition(wanted);
-    if left.is_empty() {
+    let (selectors, remaining): (Vec<Selector>, Vec<Selector>) =
+        selectors.into_iter().partition(is_revoked);
+    if remaining.is_empty() {
         tx.delete(&key(grant));
     } else {
-        tx.put(&key(grant), &SuspendedRow(left));
+        tx.put(&key(grant), &SuspendedRow(remaining));
     }
 
     let delivered_through = grant.delivered_through;
@@ -144,6 +148,7 @@ pub(crate) fn end(
     Ok((!ended.selectors.is_empty()).then_some(ended))
 }
 
+/// Deletes all suspensions of grants to this peer.
 pub(crate) fn forget(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
     tx.delete_all(&Key::all_suspended(peer))
 }

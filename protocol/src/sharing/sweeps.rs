@@ -1,4 +1,4 @@
-//! Remembers each "take back everything" of a relationship, so that it acts once
+//! Remembers the sweeps of a relationship, which revoke all its grants, so that each acts only once
 //! (`docs/PROTOCOL.md` §15.4).
 
 use serde::{Deserialize, Serialize};
@@ -21,7 +21,8 @@ struct Sweeps {
     ours: Vec<Sweep>,
     /// Those of the peer that must not act any more, oldest first.
     theirs: Vec<Sweep>,
-    /// The time of the newest that had to make room there. None of that time or earlier acts.
+    /// The time of the newest sweep that was evicted from `theirs`. None of that time or earlier
+    /// acts.
     forgotten_through: Timestamp,
     /// The log that we wrote when a receipt came for our newest, and when that sweep was made.
     received: Option<(LogId, Timestamp)>,
@@ -66,18 +67,20 @@ pub(crate) fn note_receipt(
     Ok(())
 }
 
-/// When our newest sweep was made, if its receipt came while we wrote this log. One from before a
-/// restore says nothing of the loans that the backup lacks.
+/// When our newest sweep was made, if its receipt came while we wrote this log. A receipt from
+/// before a restore proves nothing about the grants that the backup lacks.
 pub(crate) fn received(
     tx: &Tx<'_>,
     peer: RelationshipId,
     log: LogId,
 ) -> StoreResult<Option<Timestamp>> {
     let received = Sweeps::of(tx, peer)?.received;
-    Ok(received.filter(|(then, _)| *then == log).map(|(_, at)| at))
+    Ok(received
+        .filter(|(receipt_log, _)| *receipt_log == log)
+        .map(|(_, at)| at))
 }
 
-/// Our last sweeps, for an entry that lends or lists loans.
+/// Our last sweeps, as the extra of an entry that makes or lists grants.
 pub(crate) fn spent(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Option<SpentSweeps>> {
     let ours = Sweeps::of(tx, peer)?.ours;
     Ok(if ours.is_empty() {
@@ -127,13 +130,13 @@ pub(crate) fn spend(tx: &mut Tx<'_>, peer: RelationshipId, sweeps: &[Sweep]) -> 
     }
 
     let mut row = Sweeps::of(tx, peer)?;
-    let known = row.theirs.len();
+    let count_before = row.theirs.len();
     for sweep in sweeps {
         if sweep.at > row.forgotten_through && row.theirs.iter().all(|other| other.id != sweep.id) {
             row.theirs.push(*sweep);
         }
     }
-    if row.theirs.len() == known {
+    if row.theirs.len() == count_before {
         return Ok(false);
     }
 

@@ -1,8 +1,8 @@
-//! A company's systems: programs that keep copies of lent values, such as a CRM or the mirror.
+//! A company's systems: programs that store copies of lent values, such as a CRM or the mirror.
 //!
-//! The node drops its own copy as soon as a value is taken back. It tells the lender so only when
-//! every system has confirmed the [`super::feed`] up to that customer's present row. Until then the
-//! `Purged` entry waits in the store.
+//! The node drops its own copy as soon as a value is revoked. It confirms that to the lender only
+//! when every system has confirmed the [`super::feed`] up to that customer's present row. Until
+//! then the `Purged` entry waits in the store.
 
 use std::{fmt, time::Duration};
 
@@ -16,7 +16,7 @@ use crate::{
         refusal::Refusal,
         time::Timestamp,
     },
-    peer::{case::Case, log, relationship::Relationship, unreviewed::Unreviewed},
+    peer::{about, case::Case, log, relationship::Relationship, unreviewed::Unreviewed},
     sharing::{
         api_keys::{self, ApiKey, KeyId, Scope, SecretHash},
         feed::{self, Cursor, Head, Listed},
@@ -46,19 +46,22 @@ const SECRET_OVERLAP: Duration = Duration::from_secs(86_400);
 /// Most replaced secrets that sign at once. Each makes a header longer.
 const FORMER_SECRETS_MAX: usize = 8;
 
-/// One system.
+/// The stored row of a system.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct System {
+    /// Its unique name.
     pub name: String,
+    /// When it was added.
     pub since: Timestamp,
     /// Whether it owes a part of every answer to a rights request.
     pub answers_rights: bool,
+    /// Where it is notified of changes, if anywhere.
     pub webhook: Option<Webhook>,
     /// The position up to which its copy is equal to what is lent, apart from `except`.
     done: u64,
     /// People before that position whose copies it could not bring up to date.
     pub except: Vec<RelationshipId>,
-    /// Oldest first. While there are none, the row stays one that an older program reads.
+    /// Oldest first. While there are none, the row stays one that an older release reads.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     former_secrets: Vec<FormerSecret>,
 }
@@ -81,7 +84,9 @@ impl fmt::Debug for FormerSecret {
 /// All that it takes to notify a system.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Bell {
+    /// The system's name.
     pub system: String,
+    /// Its webhook, with the current secret.
     pub webhook: Webhook,
     former_secrets: Vec<FormerSecret>,
 }
@@ -100,17 +105,18 @@ impl Bell {
     }
 }
 
-/// Where a system is told that the feed moved.
+/// Where a system is notified that the feed has changed.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Webhook {
+    /// The URL to which notifications are posted.
     pub url: String,
     /// The signing secret, as Standard Webhooks writes it.
     pub secret: String,
 }
 
 impl Webhook {
-    /// Tells it from all other webhooks, also from itself at another address, and reveals nothing
-    /// of it.
+    /// A hash that distinguishes it from all other webhooks, also from itself at another address,
+    /// and reveals nothing of it.
     #[must_use]
     pub fn id(&self) -> [u8; 32] {
         allod_crypto::sha256(&[
@@ -129,11 +135,11 @@ impl fmt::Debug for Webhook {
 }
 
 impl System {
-    /// All systems, by name.
+    /// Loads all systems, sorted by name.
     pub fn all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
-        let mut all = tx.rows::<Self>(&Key::table(Table::Systems))?;
-        all.sort_by(|one, other| one.name.cmp(&other.name));
-        Ok(all)
+        let mut systems = tx.rows::<Self>(&Key::table(Table::Systems))?;
+        systems.sort_by(|a, b| a.name.cmp(&b.name));
+        Ok(systems)
     }
 
     /// The system of this name.
@@ -154,10 +160,10 @@ impl System {
         Ok(position <= self.done && !self.except.contains(&person))
     }
 
-    /// Refuses unless this is a company's home with room for one more. Two shards may still add the
+    /// Refuses unless this is a company's home that can have one more. Two shards may still add the
     /// last one at once.
     pub(super) fn confirm_room(tx: &Tx<'_>) -> StepResult<()> {
-        Head::of(tx)?;
+        about::require_company(tx)?;
         if Self::all(tx)?.len() >= SYSTEMS_MAX {
             return Err(Refusal::TooManySystems {
                 most: SYSTEMS_MAX as u64,
@@ -179,7 +185,7 @@ impl System {
         tx.put(&key(tx, &self.name), self);
     }
 
-    /// Takes back all that it confirmed.
+    /// Resets all that it confirmed.
     pub(crate) fn begin_again(mut self, tx: &mut Tx<'_>) {
         self.done = 0;
         self.except = Vec::new();
@@ -204,37 +210,34 @@ pub(crate) const SHARED: Sort = Sort {
             .collect())
     },
     read: |tx, name| {
-        Ok(tx.get(&key(tx, name))?.map(|ours| {
-            System {
-                done: 0,
-                except: Vec::new(),
-                ..ours
-            }
-            .encode()
-        }))
+        let Some(mut system) = tx.get::<System>(&key(tx, name))? else {
+            return Ok(None);
+        };
+        system.done = 0;
+        system.except.clear();
+        Ok(Some(system.encode()))
     },
     adopt,
 };
 
+/// Applies another shard's version of a system. `None` means that it was removed.
 fn adopt(tx: &mut Tx<'_>, name: &str, bytes: Option<&[u8]>) -> StepResult<()> {
-    match (
-        tx.get::<System>(&key(tx, name))?,
-        bytes.map(shared::decode::<System>).transpose()?,
-    ) {
-        (Some(ours), Some(theirs)) if ours.since == theirs.since => {
-            System {
-                done: ours.done,
-                except: ours.except,
-                ..theirs
-            }
-            .save(tx);
+    let local = tx.get::<System>(&key(tx, name))?;
+    let remote = bytes.map(shared::decode::<System>).transpose()?;
+    match (local, remote) {
+        (Some(local), Some(mut remote)) if local.since == remote.since => {
+            remote.done = local.done;
+            remote.except = local.except;
+            remote.save(tx);
         }
         // Another system of the same name has confirmed nothing.
-        (ours, theirs) => {
-            if ours.is_some() {
+        (local, remote) => {
+            if local.is_some() {
                 RemoveSystem(name.to_owned()).remove(tx)?;
             }
-            theirs.iter().for_each(|theirs| theirs.save(tx));
+            if let Some(remote) = remote {
+                remote.save(tx);
+            }
         }
     }
     Ok(())
@@ -249,7 +252,7 @@ fn not_the_mirror(name: &str) -> Result<(), Refusal> {
     }
 }
 
-/// A confirmation that waits.
+/// A `Purged` entry that waits until all systems have dropped their copies.
 #[derive(Debug, Serialize, Deserialize)]
 struct HeldPurge {
     body: Purged,
@@ -258,46 +261,45 @@ struct HeldPurge {
 
 impl Coded for HeldPurge {}
 
-/// Tells a lender that copies were dropped: now if every system has dropped its own, and otherwise
-/// later. The step that dropped ours must have moved the lender in the feed.
+/// Confirms to a lender that copies were dropped: now if every system has dropped its own, and
+/// otherwise later. The step that dropped ours must have moved the lender in the feed.
 pub(crate) fn confirm_purge(tx: &mut Tx<'_>, peer: &Relationship, body: Purged) -> StepResult<()> {
     if have_followed(tx, &System::all(tx)?, peer.id)? {
         return say(tx, peer, &body);
     }
 
     let id = tx.random_bytes::<16>();
-    tx.put(
-        &Key::held_purges_of(peer.id).and(&id),
-        &HeldPurge {
-            body,
-            since: tx.wall(),
-        },
-    );
+    let pending = HeldPurge {
+        body,
+        since: tx.wall(),
+    };
+    tx.put(&Key::held_purges_of(peer.id).and(&id), &pending);
     Ok(())
 }
 
 /// The grants from which a customer has removed values that some system may still have.
 pub(crate) fn with_removals(tx: &Tx<'_>, person: RelationshipId) -> StoreResult<Vec<GrantId>> {
-    let held = tx
-        .rows::<HeldPurge>(&Key::held_purges_of(person))?
-        .into_iter();
-    Ok(held
-        .filter_map(|held| {
-            if let Purged::Cells { grant, .. } = held.body {
-                Some(grant)
-            } else {
-                None
-            }
-        })
-        .collect())
+    let mut grants = Vec::new();
+    for pending in tx.rows::<HeldPurge>(&Key::held_purges_of(person))? {
+        if let Purged::Cells { grant, .. } = pending.body {
+            grants.push(grant);
+        }
+    }
+    Ok(grants)
 }
 
+/// Whether every system has confirmed this customer's present row of the feed. It is never true
+/// while the systems wait for the review after a restore.
 fn have_followed(tx: &Tx<'_>, systems: &[System], person: RelationshipId) -> StoreResult<bool> {
-    systems
-        .iter()
-        .try_fold(!Unreviewed::of(tx)?.systems, |all, system| {
-            Ok(all && system.has_followed(tx, person)?)
-        })
+    if Unreviewed::of(tx)?.systems {
+        return Ok(false);
+    }
+    for system in systems {
+        if !system.has_followed(tx, person)? {
+            return Ok(false);
+        }
+    }
+    Ok(true)
 }
 
 fn say(tx: &mut Tx<'_>, peer: &Relationship, body: &Purged) -> StepResult<()> {
@@ -309,13 +311,14 @@ fn say(tx: &mut Tx<'_>, peer: &Relationship, body: &Purged) -> StepResult<()> {
     log::append(tx, peer, body, None).map(drop)
 }
 
+/// Records on the holder's side that a grant's purge is complete.
 pub(crate) fn mark_purged(tx: &mut Tx<'_>, grant: &mut Grant) {
     grant.purge = Purge::Confirmed;
     grant.purged_at = Some(tx.wall());
     grant.save(tx);
 }
 
-/// Starts, or starts again, the one job that sends the confirmations which need wait no longer.
+/// Starts or restarts the one job that sends the confirmations that no longer have to wait.
 pub(crate) fn plan_release(tx: &mut Tx<'_>) -> StoreResult<()> {
     if tx.has_any(&Key::table(Table::HeldPurges))? {
         let key = Key::job([1; 16]);
@@ -337,7 +340,7 @@ pub(crate) fn plan_release(tx: &mut Tx<'_>) -> StoreResult<()> {
     Ok(())
 }
 
-/// One step of that job. Returns where to go on.
+/// Runs one step of the job that [`plan_release`] starts. Returns the cursor for the next one.
 pub(crate) fn release(tx: &mut Tx<'_>, after: Option<Vec<u8>>) -> StepResult<Option<Vec<u8>>> {
     let systems = System::all(tx)?;
     let after = after.map(Key::from_stored);
@@ -346,12 +349,12 @@ pub(crate) fn release(tx: &mut Tx<'_>, after: Option<Vec<u8>>) -> StepResult<Opt
         after.as_ref(),
         RELEASED_AT_ONCE,
     )?;
-    for (key, held) in &rows {
-        let person = RelationshipId::from_bytes(key.sixteen(0));
+    for (key, pending) in &rows {
+        let person = key.relationship_id();
         if have_followed(tx, &systems, person)? {
             tx.delete(key);
             if let Some(peer) = Relationship::find(tx, person)? {
-                say(tx, &peer, &held.body)?;
+                say(tx, &peer, &pending.body)?;
             }
         }
     }
@@ -367,7 +370,9 @@ pub(crate) fn release(tx: &mut Tx<'_>, after: Option<Vec<u8>>) -> StepResult<Opt
 pub struct AddSystem {
     /// Up to 64 ASCII letters, digits, `-`, `_` and `.`.
     pub name: String,
+    /// Whether it owes a part of every answer to a rights request.
     pub answers_rights: bool,
+    /// Where it is notified of changes, if anywhere.
     pub webhook: Option<Webhook>,
 }
 
@@ -402,23 +407,18 @@ impl Task for AddSystem {
 }
 
 impl AddSystem {
+    /// Stores the system without any checks.
     pub(super) fn add(self, tx: &mut Tx<'_>) {
-        let Self {
-            name,
-            answers_rights,
-            webhook,
-        } = self;
-        let (except, former_secrets) = Default::default();
-        System {
-            name,
+        let system = System {
+            name: self.name,
             since: tx.wall(),
-            answers_rights,
-            webhook,
+            answers_rights: self.answers_rights,
+            webhook: self.webhook,
             done: 0,
-            except,
-            former_secrets,
-        }
-        .save(tx);
+            except: Vec::new(),
+            former_secrets: Vec::new(),
+        };
+        system.save(tx);
     }
 }
 
@@ -426,15 +426,13 @@ impl AddSystem {
 pub(crate) fn shred_parts(
     tx: &mut Tx<'_>,
     prefix: &Key,
-    is_meant: impl Fn(&Key) -> bool,
+    should_shred: impl Fn(&Key) -> bool,
 ) -> StoreResult<()> {
-    for (key, _) in tx
-        .scan_raw(prefix, None, usize::MAX)?
-        .iter()
-        .filter(|(key, _)| is_meant(key))
-    {
-        tx.delete(key);
-        Job::reseal(tx, key.bucket())?;
+    for (key, _) in tx.scan_raw(prefix, None, usize::MAX)? {
+        if should_shred(&key) {
+            tx.delete(&key);
+            Job::reseal(tx, key.bucket())?;
+        }
     }
     Ok(())
 }
@@ -456,12 +454,13 @@ impl Task for RemoveSystem {
 }
 
 impl RemoveSystem {
+    /// Removes the system, even if it is the mirror, without notifying other shards.
     pub(super) fn remove(self, tx: &mut Tx<'_>) -> StepResult<()> {
         System::named(tx, &self.0)?;
         tx.delete(&key(tx, &self.0));
         let tag = tx.petname_tag(&self.0);
         shred_parts(tx, &Key::table(Table::SystemParts), |row| {
-            row.sixteen(32) == tag
+            row.third_id() == tag
         })?;
         api_keys::remove_of(tx, &self.0)?;
         Ok(plan_release(tx)?)
@@ -469,10 +468,12 @@ impl RemoveSystem {
 }
 
 /// Confirms that a system's copy is equal to what is lent, for everybody up to the cursor but
-/// `except`. An earlier cursor than the last one takes nothing back.
+/// `except`. A cursor that is earlier than the last one does not undo any progress.
 #[derive(Debug)]
 pub struct Done {
+    /// The system's name.
     pub system: String,
+    /// The position in the feed that it has reached.
     pub cursor: Cursor,
     /// Replaces the earlier exceptions. At most [`EXCEPTIONS_MAX`].
     pub except: Vec<RelationshipId>,
@@ -489,6 +490,7 @@ impl Task for Done {
 }
 
 impl Done {
+    /// Stores the progress, even for the mirror, and releases the purges that waited for it.
     pub(super) fn confirm(self, tx: &mut Tx<'_>) -> StepResult<()> {
         let before = System::named(tx, &self.system)?;
         if !Head::of(tx)?.knows(self.cursor) {
@@ -498,19 +500,19 @@ impl Done {
             return Err(Refusal::TooMuchToSay {}.into());
         }
 
-        let now = System {
+        let updated = System {
             done: before.done.max(self.cursor.position),
             except: self.except,
             ..before.clone()
         };
-        if now != before {
-            now.save(tx);
+        if updated != before {
+            updated.save(tx);
             // While another system is further behind, moving on frees nothing, and all that waits
             // need not be read.
             let is_ahead = System::all(tx)?
                 .iter()
-                .any(|other| other.name != now.name && other.done <= before.done);
-            if !is_ahead || now.except != before.except {
+                .any(|other| other.name != updated.name && other.done <= before.done);
+            if !is_ahead || updated.except != before.except {
                 plan_release(tx)?;
             }
         }
@@ -518,7 +520,7 @@ impl Done {
     }
 }
 
-/// Takes back all that a system confirmed, because its copy went back in time.
+/// Resets all that a system confirmed, because its copy went back in time.
 #[derive(Debug)]
 pub struct BeginAgain(pub String);
 
@@ -535,12 +537,13 @@ impl Task for BeginAgain {
 /// A system, and how far it has come.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SystemView {
+    /// The system.
     pub system: System,
-    /// The place up to which it has confirmed.
+    /// The position up to which it has confirmed.
     pub cursor: Cursor,
     /// How many people it has not followed. Counting stops at 100,000.
     pub behind: u64,
-    /// When the one changed who has waited longest.
+    /// When the oldest change that it has not followed was made.
     pub oldest: Option<Timestamp>,
 }
 
@@ -552,39 +555,45 @@ impl Task for ListSystems {
     type Output = Vec<SystemView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<SystemView>> {
-        const COUNTED_MAX: usize = 100_000;
         let head = Head::of(tx)?;
         let mut views = Vec::new();
         for system in System::all(tx)? {
-            let listed =
-                |person: &RelationshipId| tx.get::<Listed>(&Key::listed(*person)).transpose();
-            let mut waiting = system
-                .except
-                .iter()
-                .filter_map(listed)
-                .collect::<Result<Vec<_>, _>>()?;
-            waiting.retain(|listed| listed.position <= system.done);
-            let behind = (feed::count_after(tx, system.done, COUNTED_MAX)? + waiting.len()) as u64;
-
-            waiting.extend(
-                feed::after(tx, system.done, 1)?
-                    .first()
-                    .and_then(|(_, person)| listed(person))
-                    .transpose()?,
-            );
-            let oldest = waiting.iter().map(|listed| listed.at).min();
-            views.push(SystemView {
-                cursor: head.at(system.done),
-                behind,
-                oldest,
-                system,
-            });
+            views.push(SystemView::load(tx, &head, system)?);
         }
         Ok(views)
     }
 }
 
-/// Lists the people who wait to hear that their copies were dropped, each with the time since when.
+impl SystemView {
+    fn load(tx: &Tx<'_>, head: &Head, system: System) -> StoreResult<Self> {
+        const COUNTED_MAX: usize = 100_000;
+
+        // Exceptions behind the cursor are counted with everybody else there.
+        let mut waiting = Vec::new();
+        for person in &system.except {
+            if let Some(listed) = tx.get::<Listed>(&Key::listed(*person))?
+                && listed.position <= system.done
+            {
+                waiting.push(listed);
+            }
+        }
+        let behind = (feed::count_after(tx, system.done, COUNTED_MAX)? + waiting.len()) as u64;
+
+        if let Some((_, next_person)) = feed::after(tx, system.done, 1)?.first() {
+            waiting.extend(tx.get::<Listed>(&Key::listed(*next_person))?);
+        }
+        let oldest = waiting.iter().map(|listed| listed.at).min();
+
+        Ok(Self {
+            cursor: head.at(system.done),
+            behind,
+            oldest,
+            system,
+        })
+    }
+}
+
+/// Lists the people whose purge is not confirmed yet, each with the time since when.
 #[derive(Debug)]
 pub struct WaitingPurges;
 
@@ -593,13 +602,13 @@ impl Task for WaitingPurges {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let rows = tx.scan_all::<HeldPurge>(&Key::table(Table::HeldPurges))?;
-        let mut all = Vec::from_iter(
-            rows.iter()
-                .map(|(key, held)| (key.sixteen(0).into(), held.since)),
-        );
-        all.sort_unstable();
-        all.dedup_by_key(|(person, _)| *person);
-        Ok(all)
+        let mut people: Vec<(RelationshipId, Timestamp)> = rows
+            .iter()
+            .map(|(key, pending)| (key.first_id().into(), pending.since))
+            .collect();
+        people.sort_unstable();
+        people.dedup_by_key(|(person, _)| *person);
+        Ok(people)
     }
 }
 
@@ -608,9 +617,13 @@ impl Task for WaitingPurges {
 pub struct AddKey {
     /// Up to 64 bytes.
     pub name: String,
+    /// What it may do. At least one is needed.
     pub scopes: Vec<Scope>,
+    /// The system that stores what this key reads.
     pub system: Option<String>,
+    /// When it expires. `None` if it never does.
     pub until: Option<Timestamp>,
+    /// The hash of its secret.
     pub hash: SecretHash,
 }
 
@@ -628,7 +641,10 @@ impl Task for AddKey {
         match system.as_deref() {
             // Such a key could confirm purges that the mirror has not made.
             Some(MIRROR) => return Err(Refusal::SystemIsMirror {}.into()),
-            Some(system) => drop(System::named(tx, system)?),
+            Some(system) => {
+                // This refuses if there is no such system.
+                System::named(tx, system)?;
+            }
             None => {}
         }
 
@@ -669,8 +685,8 @@ impl Task for Bells {
     }
 }
 
-/// Returns the webhooks of the systems that have a key with the scope `offers`, and so hear of new
-/// wishes.
+/// Returns the webhooks of the systems that have a key with the scope `offers`, and so are notified
+/// of new wishes.
 #[derive(Debug)]
 pub struct WishBells;
 
@@ -689,10 +705,13 @@ impl Task for WishBells {
 /// Gives a system's webhook another address, another secret, or both. What the system has confirmed
 /// stays.
 pub struct ChangeWebhook {
+    /// The system's name.
     pub system: String,
+    /// The new address. `None` leaves it as it is.
     pub url: Option<String>,
     /// It is taken if `replaces_secret`, or if the system has no webhook.
     pub secret: String,
+    /// Whether an existing secret is replaced.
     pub replaces_secret: bool,
 }
 
@@ -705,7 +724,9 @@ impl fmt::Debug for ChangeWebhook {
 /// What became of the secret in a [`ChangeWebhook`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SecretChange {
+    /// The existing secret stays.
     Kept,
+    /// The system had no webhook, and got its first secret.
     First,
     /// The former one signs too until then.
     Replaced(Timestamp),

@@ -46,7 +46,7 @@ use crate::{
     wire::{body::Closed, extras::Clause, header::Hash, kind::EntryKind, statement::Open},
 };
 
-/// The most proposals that one relationship keeps, signed ones included.
+/// The most proposals that one relationship stores, signed ones included.
 pub const KEPT_MAX: usize = 128;
 /// The command that lists proposals, which refusals mention.
 const VERB: &str = "terms";
@@ -70,9 +70,12 @@ impl AgreementId {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Proposal {
     relationship: RelationshipId,
+    /// The id that people see. It differs from the negotiation's only if the peer chose one that
+    /// was already in use here.
     pub shown: ProposalId,
     /// Whether our side is the person.
     pub is_ours: bool,
+    /// The negotiation so far, with its signatures.
     pub body: Negotiation,
     /// The agreement's hash, once the proposal is accepted.
     pub agreement: Option<Hash>,
@@ -83,25 +86,26 @@ pub struct Proposal {
 impl Coded for Proposal {}
 
 impl Proposal {
+    /// Creates and stores the row of a new negotiation.
     fn start(tx: &mut Tx<'_>, peer: &Relationship, body: Negotiation) -> StoreResult<Self> {
         let is_ours = !about::is_companys(tx)?;
-        let kept_until = tx.wall().after(PROOF_KEPT);
-        let mut new = Self {
+        let retained_until = tx.wall().after(PROOF_KEPT);
+        let mut proposal = Self {
             relationship: peer.id,
             shown: body.id(),
             is_ours,
             body,
             agreement: None,
-            kept_until,
+            kept_until: retained_until,
         };
-        new.begin(tx)?;
-        Ok(new)
+        proposal.begin(tx)?;
+        Ok(proposal)
     }
 
     fn agreed(tx: &Tx<'_>, peer: RelationshipId, hash: Hash) -> StoreResult<Option<Self>> {
         Ok(Self::with(tx, peer)?
             .into_iter()
-            .find(|one| one.agreement == Some(hash)))
+            .find(|proposal| proposal.agreement == Some(hash)))
     }
 
     /// Whether the next step is ours.
@@ -124,13 +128,10 @@ impl Proposal {
         if !self.is_ours {
             let vouched = |domain: &str| DomainSignature::statement(domain, &parties, &statement);
             let signed = domain::sign(tx, DomainSignature::SIGNED_AS, vouched)?;
-            self.body
-                .steps
-                .last_mut()
-                .expect("it was just signed")
-                .domain = signed.map(|(by, signature)| DomainSignature {
-                domain: by.domain,
-                key: by.key,
+            let step = self.body.steps.last_mut().expect("it was just signed");
+            step.domain = signed.map(|(proof, signature)| DomainSignature {
+                domain: proof.domain,
+                key: proof.key,
                 signature,
             });
         }
@@ -139,6 +140,7 @@ impl Proposal {
         Ok(self.save_step(tx, peer)?)
     }
 
+    /// Stores it after a new step, with the agreement's hash and the index brought up to date.
     fn save_step(&mut self, tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
         self.agreement = self.body.agreement(&Parties::of(peer, self.is_ours));
         self.kept_until = tx.wall().after(PROOF_KEPT);
@@ -161,22 +163,23 @@ impl Proposal {
     /// Whether the company has accepted the text in advance: as one of its accepted sets, as the
     /// terms of its own open ask, or in an offer that they chose.
     fn is_accepted_in_advance(&self, tx: &Tx<'_>) -> StoreResult<bool> {
-        let ask = self
-            .body
-            .ask
-            .map(|ask| Ask::find(tx, self.relationship, ask))
-            .transpose()?
-            .flatten();
-        let asked = ask
-            .filter(|ask| ask.is_ours() && !ask.is_over())
-            .and_then(|ask| ask.terms);
-        let texts = sets::accepted(tx)?
+        let mut texts: Vec<_> = sets::accepted(tx)?
             .into_iter()
             .map(|set| set.clauses)
-            .chain(asked.map(|text| text.clauses));
+            .collect();
+        if let Some(id) = self.body.ask
+            && let Some(ask) = Ask::find(tx, self.relationship, id)?
+            && ask.is_ours()
+            && !ask.is_over()
+            && let Some(terms) = ask.terms
+        {
+            texts.push(terms.clauses);
+        }
+        texts.extend(promised::to(tx, self.relationship)?);
+
         Ok(texts
-            .chain(promised::to(tx, self.relationship)?)
-            .any(|text| clauses::are_same(&text, &self.body.first.clauses)))
+            .iter()
+            .any(|text| clauses::are_same(text, &self.body.first.clauses)))
     }
 }
 
@@ -214,17 +217,17 @@ fn propose(
 ) -> StepResult<Proposal> {
     let peer = signer(tx, peer)?;
     check_parties(tx, &peer)?;
-    let all = Proposal::with(tx, peer.id)?;
+    let proposals = Proposal::with(tx, peer.id)?;
     let is_same = |Proposal { body, .. }: &&Proposal| {
         !body.next_verbs().is_empty()
             && (body.ask, body.until) == (ask, until)
             && body.first.clauses == clauses
     };
-    if let Some(open) = all.iter().find(is_same) {
+    if let Some(open) = proposals.iter().find(is_same) {
         return Ok(open.clone());
     }
 
-    if all.len() >= KEPT_MAX {
+    if proposals.len() >= KEPT_MAX {
         return Err(Refusal::TooManyCases {
             peer: peer.petname,
             most: KEPT_MAX as u64,
@@ -238,40 +241,37 @@ fn propose(
         return Err(Refusal::TermsTooLong {}.into());
     }
 
-    let mut proposal = Proposal::start(
-        tx,
-        &peer,
-        Negotiation {
-            first,
-            counter: None,
-            ask,
-            until,
-            steps: Vec::new(),
-        },
-    )?;
+    let body = Negotiation {
+        first,
+        counter: None,
+        ask,
+        until,
+        steps: Vec::new(),
+    };
+    let mut proposal = Proposal::start(tx, &peer, body)?;
     proposal.take(tx, &peer, Verb::Proffer)?;
     Ok(proposal)
 }
 
 /// When a relationship was closed. It is the time of our own `Closed` entry, or else when we last
-/// heard from the peer.
+/// had contact with the peer.
 fn closed_at(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Timestamp>> {
     if peer.state != PeerState::Closed {
         return Ok(None);
     }
 
-    let own = log::own(tx, peer)?;
-    let theirs = log::theirs(tx, peer)?;
+    let own_log = log::own(tx, peer)?;
+    let their_log = log::theirs(tx, peer)?;
     // Few entries follow `Closed`. We do not trust the peer's date, which could get our proof
     // deleted early.
-    for sequence in (1..own.next).rev().take(256) {
+    for sequence in (1..own_log.next).rev().take(256) {
         if let Some(entry) =
-            log::kept(tx, peer, own.log, sequence)?.filter(|entry| entry.kind == Closed::KIND)
+            log::kept(tx, peer, own_log.log, sequence)?.filter(|entry| entry.kind == Closed::KIND)
         {
             return Ok(Some(entry.at));
         }
     }
-    Ok(Some(theirs.last_seen.unwrap_or(peer.since)))
+    Ok(Some(their_log.last_seen.unwrap_or(peer.since)))
 }
 
 impl Case for Proposal {
@@ -291,7 +291,8 @@ impl Case for Proposal {
         self.is_ours
     }
 
-    /// It stays open for as long as it is kept, so that a restored side gets its agreements back.
+    /// It stays open for as long as it is retained, so that a restored side gets its agreements
+    /// back.
     fn is_over(&self) -> bool {
         false
     }
@@ -307,31 +308,32 @@ impl Case for Proposal {
         Some(self.kept_until)
     }
 
-    /// Deletes it, unless the agreement or a loan under it is active or ended less than five years
+    /// Deletes it, unless the agreement or a grant under it is active or ended less than five years
     /// ago.
     fn overdue(mut self, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         let now = tx.wall();
-        let mut loans = Grant::with(tx, peer.id)?;
-        loans.retain(|loan| Some(loan.agreement) == self.agreement);
-        let end = [self.body.until, closed_at(tx, peer)?]
+        let mut grants = Grant::with(tx, peer.id)?;
+        grants.retain(|grant| Some(grant.agreement) == self.agreement);
+        let agreement_end = [self.body.until, closed_at(tx, peer)?]
             .into_iter()
             .flatten()
             .fold(now, Ord::min);
-        let ends = loans
+        let grant_ends = grants
             .iter()
-            .map(|loan| loan.ended_at().map_or(now, |at| at.min(now)));
-        self.kept_until = ends.fold(end, Ord::max).after(PROOF_KEPT);
+            .map(|grant| grant.ended_at().map_or(now, |at| at.min(now)));
+        self.kept_until = grant_ends.fold(agreement_end, Ord::max).after(PROOF_KEPT);
         if self.agreement.is_some() && self.kept_until > now {
             self.save(tx);
             return Ok(());
         }
 
-        loans.iter().for_each(|loan| tx.delete(&receipt::key(loan)));
-        tx.delete(
-            &Self::prefix(Shelf::Open)
-                .and(peer.id.as_bytes())
-                .and(self.body.id().as_bytes()),
-        );
+        for grant in &grants {
+            tx.delete(&receipt::key(grant));
+        }
+        let row_key = Self::prefix(Shelf::Open)
+            .and(peer.id.as_bytes())
+            .and(self.body.id().as_bytes());
+        tx.delete(&row_key);
         tx.delete(&Self::prefix(Shelf::Ids).and(self.shown.as_bytes()));
         tx.delete(&awaited::key(&self));
         Ok(())
@@ -348,11 +350,10 @@ impl Case for Proposal {
         if theirs.is_none_or(|theirs| theirs.state < self.state()) {
             log::append(tx, peer, &self.body, None)?;
         }
-        for loan in Grant::open_with(tx, peer.id)?
-            .iter()
-            .filter(|loan| Some(loan.agreement) == self.agreement)
-        {
-            receipt::sign(tx, peer, loan)?;
+        for grant in Grant::open_with(tx, peer.id)? {
+            if Some(grant.agreement) == self.agreement {
+                receipt::sign(tx, peer, &grant)?;
+            }
         }
         Ok(())
     }
@@ -364,7 +365,6 @@ impl Case for Proposal {
 
 impl EntryHandler for Negotiation {
     type Row = Option<Proposal>;
-    /// In the order of [`Verb`].
     const LINES: Lines = &[
         ("log-terms-proposed", &["id"]),
         ("log-terms-countered", &["id"]),
@@ -375,23 +375,29 @@ impl EntryHandler for Negotiation {
 
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Self::Row>> {
         let known = Proposal::find(tx, peer.id, self.id())?;
-        let fits = match &known {
+        let is_continuation = match &known {
             Some(known) => {
                 self.steps.len() > known.body.steps.len()
                     && self.steps.starts_with(&known.body.steps)
             }
             None => Proposal::with(tx, peer.id)?.len() < KEPT_MAX,
         };
-        Ok((fits && self.verifies(&Parties::of(peer, !about::is_companys(tx)?))).then_some(known))
+        if !is_continuation {
+            return Ok(None);
+        }
+
+        let we_are_the_person = !about::is_companys(tx)?;
+        let is_valid = self.verifies(&Parties::of(peer, we_are_the_person));
+        Ok(is_valid.then_some(known))
     }
 
     fn apply(
-        said: &Authorized<Self>,
+        entry: &Authorized<Self>,
         known: Self::Row,
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        let body = said.body().clone();
+        let body = entry.body().clone();
         let mut proposal = match known {
             Some(known) => Proposal { body, ..known },
             None => Proposal::start(tx, peer, body)?,
@@ -412,9 +418,12 @@ impl EntryHandler for Negotiation {
         let shown = names
             .case::<Proposal>(self.id())?
             .map_or(self.id(), |proposal| proposal.shown);
-        Ok(
-            LogLine::new(Self::LINES[self.steps.last().map_or(0, |step| step.verb as usize)].0)
-                .fact("id", shown),
-        )
+        let line = match self.steps.last().map(|step| step.verb) {
+            None | Some(Verb::Proffer) => LogLine::new("log-terms-proposed"),
+            Some(Verb::Counter) => LogLine::new("log-terms-countered"),
+            Some(Verb::Accept) => LogLine::new("log-terms-accepted"),
+            Some(Verb::Decline) => LogLine::new("log-terms-declined"),
+        };
+        Ok(line.fact("id", shown))
     }
 }

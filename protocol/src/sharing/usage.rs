@@ -1,6 +1,6 @@
 //! Counts reads of lent values and reports them to the lender (docs/PROTOCOL.md §14).
 //!
-//! A use is counted only where a value is handed out. A read must take microseconds, so counts
+//! A use is counted only where a value is returned. A read must take microseconds, so counts
 //! collect briefly in memory and then in the store, and are sent as one `Used` entry when the peer
 //! is connected. Counts that a crash loses are never reported. A report is an honest node's
 //! statement, not a proof.
@@ -62,6 +62,23 @@ struct Count {
 
 impl Coded for Count {}
 
+impl Count {
+    fn zero(at: Timestamp, reason: &str) -> Self {
+        Self {
+            count: 0,
+            from: at,
+            to: at,
+            reason: reason.to_owned(),
+        }
+    }
+
+    fn increment(&mut self, at: Timestamp) {
+        self.count += 1;
+        self.to = self.to.max(at);
+    }
+}
+
+/// One stored line of a report that we sent or received.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct Report {
     at: Timestamp,
@@ -86,7 +103,7 @@ const DOWNLOAD_REASON: &str = "downloaded as a file / téléchargé dans un fich
 /// It stands in the key of a download's count, in place of a reason's tag. No reason that a reader
 /// gives can have it.
 const DOWNLOAD_TAG: [u8; 16] = [0; 16];
-/// The same for the note that a system keeps a grant's values.
+/// Like [`DOWNLOAD_TAG`], for the note that a system retains a grant's values.
 const KEPT_TAG: [u8; 16] = [1; 16];
 /// The key of a stored report has this byte more if it is about a download. Older releases still
 /// read the row.
@@ -125,23 +142,41 @@ impl Grants {
 }
 
 /// One line of a report, with its note and where its values went.
-type Line = (UseLine, UseNote, Went);
-
-#[derive(Clone, PartialEq)]
-enum Went {
-    Nowhere,
-    IntoFile,
-    To(String),
+struct ReportLine {
+    line: UseLine,
+    note: UseNote,
+    destination: Destination,
 }
 
-/// Reports that these selectors are handed to a recipient. The entry is written at once, also for a
-/// peer that is away, so that it is durable with the answer and no confirmation of a purge
-/// overtakes it.
+/// Where the values of a use went.
+#[derive(Clone, PartialEq)]
+enum Destination {
+    Nowhere,
+    File,
+    /// The recipient of this name.
+    Recipient(String),
+}
+
+/// A line that reports `count` uses of a selector at one moment.
+fn use_line(grant: &Grant, selector: u16, count: u64, at: Timestamp) -> UseLine {
+    UseLine {
+        grant: grant.id,
+        selector,
+        purpose: grant.purpose.clone(),
+        count,
+        from: at,
+        to: at,
+    }
+}
+
+/// Reports that these selectors are passed to the recipient `to`. The entry is written at once,
+/// also for a peer that is offline, so that it is durable with the answer and no confirmation of a
+/// purge overtakes it.
 pub(crate) fn report_passed(
     tx: &mut Tx<'_>,
     peer: &Relationship,
     grant: &mut Grant,
-    places: &[u16],
+    indexes: &[u16],
     [to, reason]: [&str; 2],
 ) -> StepResult<()> {
     let at = tx.wall();
@@ -150,42 +185,34 @@ pub(crate) fn report_passed(
         kept: false,
     };
     let mut lines = Vec::new();
-    for &selector in places {
+    for &selector in indexes {
         grant.note_passed(to, selector, at);
-        lines.push(UseLine {
-            grant: grant.id,
-            selector,
-            purpose: grant.purpose.clone(),
-            count: 1,
-            from: at,
-            to: at,
-        });
+        lines.push(use_line(grant, selector, 1, at));
     }
 
-    grant.uses = grant.uses.saturating_add(places.len() as u64);
+    grant.uses = grant.uses.saturating_add(indexes.len() as u64);
     grant.last_use = Some(at);
     grant.save(tx);
-    let notes = (!reason.is_empty()).then(|| UseNotes(vec![note.clone(); places.len()]));
-    let extras = Extras::of(notes.as_ref()).with(&PassedTo(to.to_owned()));
-    let sequence = log::append_with(
-        tx,
-        peer,
-        &Used {
-            lines: lines.clone(),
-        },
-        &extras,
-        None,
-    )?;
 
-    let lines = lines
+    let notes = (!reason.is_empty()).then(|| UseNotes(vec![note.clone(); indexes.len()]));
+    let extras = Extras::of(notes.as_ref()).with(&PassedTo(to.to_owned()));
+    let body = Used { lines };
+    let sequence = log::append_with(tx, peer, &body, &extras, None)?;
+
+    let lines = body
+        .lines
         .into_iter()
-        .map(|line| (line, note.clone(), Went::To(to.to_owned())))
+        .map(|line| ReportLine {
+            line,
+            note: note.clone(),
+            destination: Destination::Recipient(to.to_owned()),
+        })
         .collect();
     let log = log::own(tx, peer)?.log;
     Ok(keep(tx, peer, log, sequence, Direction::Held, at, lines)?)
 }
 
-/// The recipient whose handing over this entry of a log reports.
+/// The recipient to which values were passed, if this entry of a log reports that.
 pub(crate) fn passed_to(
     tx: &Tx<'_>,
     peer: RelationshipId,
@@ -202,54 +229,35 @@ pub(crate) fn downloaded_in(names: &Names<'_, '_>, wire: &WireBody) -> StoreResu
     let Ok((body, extras)) = Used::read(&wire.bytes) else {
         return Ok(Vec::new());
     };
-    let indexes = extras.get::<DownloadedLines>().unwrap_or_default().0;
+    let DownloadedLines(indexes) = extras.get().unwrap_or_default();
     let lines = indexes
         .into_iter()
         .filter_map(|index| body.lines.get(usize::from(index)));
-    let places = Vec::from_iter(lines.map(|line| (line.grant, line.selector)));
-    Ok(names.of_grants("log-used", &places)?.selectors)
+    let selectors: Vec<_> = lines.map(|line| (line.grant, line.selector)).collect();
+    Ok(names.of_grants("log-used", &selectors)?.selectors)
 }
 
 /// Counts a download of these selectors. Unlike a read, it goes into the store at once.
-pub(crate) fn count_download(tx: &mut Tx<'_>, grant: &Grant, places: &[u16]) -> StoreResult<()> {
-    for place in places {
-        let key = Key::uses(grant.relationship, grant.id, *place, DOWNLOAD_TAG);
+pub(crate) fn count_download(tx: &mut Tx<'_>, grant: &Grant, indexes: &[u16]) -> StoreResult<()> {
+    for index in indexes {
+        let key = Key::uses(grant.relationship, grant.id, *index, DOWNLOAD_TAG);
         let now = tx.wall();
-        let before = tx.get(&key)?.unwrap_or(Count {
-            count: 0,
-            from: now,
-            to: now,
-            reason: DOWNLOAD_REASON.into(),
-        });
-        tx.put(
-            &key,
-            &Count {
-                count: before.count + 1,
-                to: before.to.max(now),
-                ..before
-            },
-        );
+        let mut count = tx.get(&key)?.unwrap_or(Count::zero(now, DOWNLOAD_REASON));
+        count.increment(now);
+        tx.put(&key, &count);
     }
     Ok(())
 }
 
-/// Notes that a system keeps this grant's values, until the next report tells the lender.
+/// Notes that a system retains this grant's values, until the next report notifies the lender.
 ///
-/// The note lies among the counts. A mirror's first fill writes one for every loan, and new rows
-/// share the database's pages, while those of grants lie scattered.
+/// The note is stored among the counts. A mirror's first fill writes one for every grant, and new
+/// rows share the database's pages, while those of grants are scattered.
 pub(crate) fn note_kept(tx: &mut Tx<'_>, grant: &Grant) -> StoreResult<()> {
     let key = Key::uses(grant.relationship, grant.id, 0, KEPT_TAG);
     let now = tx.wall();
     if !tx.has(&key)? {
-        tx.put(
-            &key,
-            &Count {
-                count: 0,
-                from: now,
-                to: now,
-                reason: String::new(),
-            },
-        );
+        tx.put(&key, &Count::zero(now, ""));
     }
     Ok(())
 }
@@ -257,7 +265,7 @@ pub(crate) fn note_kept(tx: &mut Tx<'_>, grant: &Grant) -> StoreResult<()> {
 /// The counts by grant, selector and reason.
 type Counts = HashMap<(RelationshipId, GrantId, u16, String), Count>;
 
-/// Counts in memory.
+/// The counts of reads that are buffered in memory.
 #[derive(Debug, Default)]
 pub struct Uses {
     counts: Counts,
@@ -274,18 +282,12 @@ impl Uses {
         reason: &str,
         now: Now,
     ) {
-        let fresh = Count {
-            count: 0,
-            from: now.wall,
-            to: now.wall,
-            reason: reason.to_owned(),
-        };
+        let key = (relationship, grant, selector, reason.to_owned());
         let count = self
             .counts
-            .entry((relationship, grant, selector, reason.to_owned()))
-            .or_insert(fresh);
-        count.count += 1;
-        count.to = count.to.max(now.wall);
+            .entry(key)
+            .or_insert_with(|| Count::zero(now.wall, reason));
+        count.increment(now.wall);
         self.since.get_or_insert(now.running);
     }
 
@@ -312,19 +314,20 @@ impl Uses {
         }
 
         // The counts of others stay in memory, where they survive if the peer makes this step fail.
-        Self::store(
-            tx,
-            self.counts
-                .extract_if(|(id, ..), _| *id == peer.id)
-                .collect(),
-        )?;
+        let peer_counts = self
+            .counts
+            .extract_if(|(id, ..), _| *id == peer.id)
+            .collect();
+        Self::store(tx, peer_counts)?;
         report(tx, peer)
     }
 
+    /// Adds counts to the stored ones. Returns the relationships concerned.
     fn store(tx: &mut Tx<'_>, counts: Counts) -> StoreResult<Vec<RelationshipId>> {
         let mut concerned = Vec::new();
         // The counts are sorted, so that the writes do not depend on the hash map's random order.
-        for ((relationship, grant, selector, _), mut count) in BTreeMap::from_iter(counts) {
+        let sorted: BTreeMap<_, _> = counts.into_iter().collect();
+        for ((relationship, grant, selector, _), mut count) in sorted {
             let mut key = Key::uses(relationship, grant, selector, tx.reason_tag(&count.reason));
             if !count.reason.is_empty()
                 && !tx.has(&key)?
@@ -355,118 +358,108 @@ impl Uses {
 
 /// Reports what was counted under the grants of one peer, in one entry.
 pub fn report(tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
-    let mut lines = Vec::new();
-    for (key, count) in tx.scan::<Count>(&Key::uses_of(relationship.id), None, SELECTORS_MAX)? {
-        let grant_id = GrantId::from_bytes(key.sixteen(16));
-        let selector = u16::from_be_bytes([key.as_bytes()[33], key.as_bytes()[34]]);
-        tx.delete(&key);
-        let Some(mut grant) = Grant::find(tx, relationship.id, grant_id)? else {
-            continue;
-        };
-
-        if key.last_id() != KEPT_TAG {
-            let line = UseLine {
-                grant: grant_id,
-                selector,
-                purpose: grant.purpose.clone(),
-                count: count.count,
-                from: count.from,
-                to: count.to,
-            };
-
-            let went = if key.last_id() == DOWNLOAD_TAG {
-                Went::IntoFile
-            } else {
-                Went::Nowhere
-            };
-            lines.push((
-                line,
-                UseNote {
-                    reason: count.reason,
-                    kept: false,
-                },
-                went,
-            ));
-            grant.uses = grant.uses.saturating_add(count.count);
-            grant.last_use = Some(count.to);
-        } else if grant.kept == Kept::No {
-            grant.kept = Kept::Untold;
-        }
-        grant.save(tx);
-    }
-
+    let mut lines = take_counted_lines(tx, relationship)?;
     add_kept(tx, relationship, &mut lines)?;
     if lines.is_empty() {
         return Ok(());
     }
 
-    let (counts, notes): (Vec<UseLine>, Vec<UseNote>) = lines
-        .iter()
-        .cloned()
-        .map(|(line, note, _)| (line, note))
-        .unzip();
-    let downloaded = Vec::from_iter(
-        (0..)
-            .zip(&lines)
-            .filter(|(_, line)| line.2 == Went::IntoFile)
-            .map(|(index, _)| index),
-    );
-    let downloaded = (!downloaded.is_empty()).then_some(DownloadedLines(downloaded));
-    let notes = notes
-        .iter()
-        .any(|note| *note != UseNote::default())
-        .then_some(UseNotes(notes));
-    let body = Used { lines: counts };
+    let body = Used {
+        lines: lines.iter().map(|report| report.line.clone()).collect(),
+    };
+    let sequence = log::append_with(tx, relationship, &body, &report_extras(&lines), None)?;
 
-    let sequence = log::append_with(
-        tx,
-        relationship,
-        &body,
-        &Extras::of(notes.as_ref()).with_some(downloaded),
-        None,
-    )?;
     let log = log::own(tx, relationship)?.log;
+    let at = tx.wall();
     Ok(keep(
         tx,
         relationship,
         log,
         sequence,
         Direction::Held,
-        tx.wall(),
+        at,
         lines,
     )?)
 }
 
-/// Adds a line without a count for each field that a system has begun to keep. What does not fit
-/// goes into the next report.
-fn add_kept(tx: &mut Tx<'_>, peer: &Relationship, lines: &mut Vec<Line>) -> StoreResult<()> {
-    for mut grant in Grant::open_with(tx, peer.id)? {
-        let places = grant.live_selectors();
-        let at = tx.wall();
-        if grant.kept == Kept::Untold && lines.len() + places.len() <= SELECTORS_MAX {
-            lines.extend(places.into_iter().map(|selector| {
-                let purpose = grant.purpose.clone();
-                let line = UseLine {
-                    grant: grant.id,
-                    selector,
-                    purpose,
-                    count: 0,
-                    from: at,
-                    to: at,
-                };
+/// Deletes as many stored counts as fit in one report, adds them to their grants, and returns their
+/// lines.
+fn take_counted_lines(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<Vec<ReportLine>> {
+    let mut lines = Vec::new();
+    for (key, count) in tx.scan::<Count>(&Key::uses_of(peer.id), None, SELECTORS_MAX)? {
+        let grant_id = GrantId::from_bytes(key.second_id());
+        let selector = u16::from_be_bytes([key.as_bytes()[33], key.as_bytes()[34]]);
+        let tag = key.last_id();
+        tx.delete(&key);
+        let Some(mut grant) = Grant::find(tx, peer.id, grant_id)? else {
+            continue;
+        };
 
-                (
-                    line,
-                    UseNote {
-                        reason: String::new(),
-                        kept: true,
-                    },
-                    Went::Nowhere,
-                )
-            }));
-            grant.kept = Kept::Told;
-            grant.save(tx);
+        if tag != KEPT_TAG {
+            grant.uses = grant.uses.saturating_add(count.count);
+            grant.last_use = Some(count.to);
+            lines.push(ReportLine {
+                line: UseLine {
+                    to: count.to,
+                    ..use_line(&grant, selector, count.count, count.from)
+                },
+                note: UseNote {
+                    reason: count.reason,
+                    kept: false,
+                },
+                destination: if tag == DOWNLOAD_TAG {
+                    Destination::File
+                } else {
+                    Destination::Nowhere
+                },
+            });
+        } else if grant.kept == Kept::No {
+            grant.kept = Kept::Untold;
         }
+        grant.save(tx);
+    }
+    Ok(lines)
+}
+
+/// The extras of a report: the notes of its lines and the indexes of its downloads, if there are
+/// any.
+fn report_extras(lines: &[ReportLine]) -> Extras {
+    let notes: Vec<_> = lines.iter().map(|report| report.note.clone()).collect();
+    let has_notes = notes.iter().any(|note| *note != UseNote::default());
+    let notes = has_notes.then_some(UseNotes(notes));
+
+    let mut downloaded = Vec::new();
+    for (index, report) in (0..).zip(lines) {
+        if report.destination == Destination::File {
+            downloaded.push(index);
+        }
+    }
+    let downloaded = (!downloaded.is_empty()).then_some(DownloadedLines(downloaded));
+
+    Extras::of(notes.as_ref()).with_some(downloaded)
+}
+
+/// Adds a line without a count for each field that a system has begun to retain. What does not fit
+/// goes into the next report.
+fn add_kept(tx: &mut Tx<'_>, peer: &Relationship, lines: &mut Vec<ReportLine>) -> StoreResult<()> {
+    for mut grant in Grant::open_with(tx, peer.id)? {
+        let indexes = grant.live_selectors();
+        if grant.kept != Kept::Untold || lines.len() + indexes.len() > SELECTORS_MAX {
+            continue;
+        }
+
+        for index in indexes {
+            lines.push(ReportLine {
+                line: use_line(&grant, index, 0, tx.wall()),
+                note: UseNote {
+                    reason: String::new(),
+                    kept: true,
+                },
+                destination: Destination::Nowhere,
+            });
+        }
+        grant.kept = Kept::Told;
+        grant.save(tx);
     }
     Ok(())
 }
@@ -479,26 +472,32 @@ fn keep(
     sequence: u64,
     direction: Direction,
     at: Timestamp,
-    lines: Vec<Line>,
+    lines: Vec<ReportLine>,
 ) -> StoreResult<()> {
     let mut rows = Vec::new();
-    for (index, (line, note, went)) in (0..).zip(lines) {
+    for (
+        index,
+        ReportLine {
+            line,
+            note,
+            destination,
+        },
+    ) in (0..).zip(lines)
+    {
         let key = Key::use_report(relationship.id, log, sequence, index);
-        let (key, passed_to) = match went {
-            Went::Nowhere => (key, None),
-            Went::IntoFile => (key.and(&[DOWNLOAD_MARK]), None),
-            Went::To(name) => (key, Some(name)),
+        let (key, passed_to) = match destination {
+            Destination::Nowhere => (key, None),
+            Destination::File => (key.and(&[DOWNLOAD_MARK]), None),
+            Destination::Recipient(name) => (key, Some(name)),
         };
-        rows.push((
-            key,
-            Report {
-                at,
-                direction,
-                line,
-                note,
-                passed_to,
-            },
-        ));
+        let report = Report {
+            at,
+            direction,
+            line,
+            note,
+            passed_to,
+        };
+        rows.push((key, report));
     }
 
     // This comes before the rows are stored, since missing totals are made from the stored rows.
@@ -536,34 +535,16 @@ pub(crate) fn answered(
         kept: false,
     };
     let at = tx.wall();
-    let line = UseLine {
-        grant: grant.id,
-        selector,
-        purpose: grant.purpose.clone(),
-        count: 1,
-        from: at,
-        to: at,
-    };
+    let lines = vec![ReportLine {
+        line: use_line(grant, selector, 1, at),
+        note,
+        destination: Destination::Nowhere,
+    }];
     let log = log::own(tx, relationship)?.log;
+    keep(tx, relationship, log, sequence, Direction::Given, at, lines)?;
 
-    keep(
-        tx,
-        relationship,
-        log,
-        sequence,
-        Direction::Given,
-        at,
-        vec![(line, note, Went::Nowhere)],
-    )?;
-
-    grant_history::of_selectors(
-        tx,
-        relationship,
-        "used",
-        grant,
-        &[usize::from(selector)].into(),
-        at,
-    );
+    let indexes = [usize::from(selector)].into();
+    grant_history::of_selectors(tx, relationship, "used", grant, &indexes, at);
     Ok(())
 }
 
@@ -582,7 +563,7 @@ impl EntryHandler for Used {
     }
 
     fn apply(
-        said: &Authorized<Self>,
+        entry: &Authorized<Self>,
         (): (),
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
@@ -594,86 +575,83 @@ impl EntryHandler for Used {
             LINE_BYTES
         };
         if Budget::UseReports
-            .charge(tx, peer, line_bytes * said.body().lines.len() as u64)?
+            .charge(tx, peer, line_bytes * entry.body().lines.len() as u64)?
             .is_none()
         {
             return Ok(());
         }
 
+        let UseNotes(notes) = entry.extras().get().unwrap_or_default();
+        let DownloadedLines(downloaded) = entry.extras().get().unwrap_or_default();
+        let passed_to = entry.extras().get().map(|PassedTo(name)| name);
+
+        let mut notes = notes.into_iter();
         let mut lines = Vec::new();
-        let mut notes = said
-            .extras()
-            .get::<UseNotes>()
-            .unwrap_or_default()
-            .0
-            .into_iter();
-        let downloaded = said.extras().get::<DownloadedLines>().unwrap_or_default().0;
-        let passed_to = said.extras().get::<PassedTo>().map(|passed| passed.0);
+        for (index, line) in (0..).zip(&entry.body().lines) {
+            let mut note = notes.next().unwrap_or_default();
+            let grant = Grant::find_as(tx, peer.id, line.grant, Direction::Given)?;
+            let Some(mut grant) = grant.filter(|grant| grant.lent(line.selector).is_some()) else {
+                continue;
+            };
 
-        for (index, line) in (0..).zip(&said.body().lines) {
-            let note = notes.next().unwrap_or_default();
-            let grant = Grant::find(tx, peer.id, line.grant)?;
-            let known = grant.filter(|grant| {
-                grant.direction == Direction::Given && grant.lent(line.selector).is_some()
-            });
-            let Some(mut grant) = known else { continue };
-
-            let place = [usize::from(line.selector)].into();
-            let at = said.at().max(grant.not_before).min(tx.wall());
-            let passed_to = passed_to
-                .clone()
-                .filter(|to| line.count > 0 && grant.note_passed(to, line.selector, at));
+            let indexes = [usize::from(line.selector)].into();
+            let mut destination = Destination::Nowhere;
             if line.count > 0 {
+                let at = entry.at().max(grant.not_before).min(tx.wall());
+                if let Some(name) = &passed_to
+                    && grant.note_passed(name, line.selector, at)
+                {
+                    destination = Destination::Recipient(name.clone());
+                }
                 grant.uses = grant.uses.saturating_add(line.count);
                 grant.last_use = Some(line.to.min(tx.wall()));
                 grant.save(tx);
-                grant_history::of_selectors(tx, peer, "used", &grant, &place, said.at());
+                grant_history::of_selectors(tx, peer, "used", &grant, &indexes, entry.at());
             }
 
-            // A line without a count says that a system keeps the value, whether or not its note
+            // A line without a count means that a system retains the value, whether or not its note
             // says so too.
-            let note = UseNote {
-                kept: note.kept || line.count == 0,
-                ..note
-            };
+            note.kept |= line.count == 0;
             if note.kept {
-                grant_history::of_selectors(tx, peer, "kept", &grant, &place, said.at());
+                grant_history::of_selectors(tx, peer, "kept", &grant, &indexes, entry.at());
             }
 
-            let is_download = downloaded.contains(&index);
-            if is_download {
+            if downloaded.contains(&index) {
                 downloads::heard(tx, &grant, line.selector);
+                destination = Destination::File;
             }
-
-            let went = if is_download {
-                Went::IntoFile
-            } else {
-                passed_to.map_or(Went::Nowhere, Went::To)
-            };
-            lines.push((line.clone(), note, went));
+            lines.push(ReportLine {
+                line: line.clone(),
+                note,
+                destination,
+            });
         }
 
         let log = log::theirs(tx, peer)?.log;
+        let sequence = entry.sequence();
         Ok(keep(
             tx,
             peer,
             log,
-            said.sequence(),
+            sequence,
             Direction::Given,
-            said.at(),
+            entry.at(),
             lines,
         )?)
     }
 
     fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
-        let places = |is_counted: bool| {
-            let lines = self
-                .lines
-                .iter()
-                .filter(|line| (line.count > 0) == is_counted);
-            Vec::from_iter(lines.map(|line| (line.grant, line.selector)))
-        };
-        let kept = names.of_grants("log-kept", &places(false))?;
+        let mut used_selectors = Vec::new();
+        let mut kept_selectors = Vec::new();
+        for line in &self.lines {
+            if line.count > 0 {
+                used_selectors.push((line.grant, line.selector));
+            } else {
+                kept_selectors.push((line.grant, line.selector));
+            }
+        }
+
+        let kept = names.of_grants("log-kept", &kept_selectors)?;
         let count = self
             .lines
             .iter()
@@ -684,7 +662,7 @@ impl EntryHandler for Used {
         }
 
         let used = names
-            .of_grants("log-used", &places(true))?
+            .of_grants("log-used", &used_selectors)?
             .fact("count", count);
         if kept.selectors.is_empty() {
             return Ok(used);

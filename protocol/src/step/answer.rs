@@ -21,7 +21,9 @@ pub struct Ticket(pub u64);
 /// Items, and the cursor of the next page if there is one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Listing<T> {
+    /// The items of this page.
     pub items: Vec<T>,
+    /// The cursor of the last item, unless this is the last page.
     pub next: Option<String>,
 }
 
@@ -34,18 +36,28 @@ pub type Outcome<T = AnyOutput> = Result<Answer<T>, Refusal>;
 /// What `status` shows of the engine.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StatusView {
+    /// This node's name.
     pub name: String,
+    /// Who runs it.
     pub kind: NodeKind,
+    /// How many peers are paired.
     pub peers_paired: u64,
-    /// Those of them with whom no restore of ours holds anything up, and those with whom one still
-    /// does. A frozen relationship is in neither count.
+    /// The paired peers with whom no restore of ours holds anything up. Frozen relationships don't
+    /// count.
     pub peers_back: u64,
+    /// The paired peers with whom a restore of ours still does. Frozen relationships don't count.
     pub peers_away: u64,
+    /// How many peers are connected.
     pub peers_online: u64,
+    /// How many records we have.
     pub records: u64,
+    /// How many fields they have.
     pub fields: u64,
+    /// How many grants we lend.
     pub grants_given: u64,
+    /// How many grants we hold.
     pub grants_held: u64,
+    /// How many changes wait to be written into logs.
     pub due: u64,
     /// The peers that have seen more of our log than we have, which shows that this home is an
     /// older copy.
@@ -54,26 +66,35 @@ pub struct StatusView {
     pub addresses: Vec<String>,
 }
 
+/// One entry of a log, as `log` shows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EntryView {
+    /// When it was written.
     pub at: Timestamp,
+    /// The peer's petname.
     pub peer: String,
     /// `sent` or `received`.
     pub direction: &'static str,
     /// The log's full id, since a peer could make its short form ambiguous.
     pub log: String,
+    /// Its sequence in that log.
     pub seq: u64,
     /// The kind's name, such as `Granted`, or `unknown kind N`.
     pub kind: String,
     /// The message id of its one line, and the facts for it.
     pub summary: (&'static str, Vec<(&'static str, String)>),
+    /// The grant that it is about, if any.
     pub grant: Option<String>,
+    /// The selectors that it is about.
     pub selectors: Vec<String>,
 }
 
+/// The result of verifying a relationship's logs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct VerifiedView {
+    /// Whether nothing is missing or wrong.
     pub ok: bool,
+    /// How many entries were checked.
     pub entries: u64,
     /// What is missing or wrong, one line each: message id and facts.
     pub gaps: Vec<(&'static str, Vec<(&'static str, String)>)>,
@@ -90,15 +111,21 @@ impl VerifiedView {
 /// Something that happened, for `watch`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WatchEvent {
+    /// When it happened.
     pub at: Timestamp,
     /// The event's name, such as `granted` or `right_requested`.
     pub event: &'static str,
+    /// The petname of the peer that it concerns.
     pub peer: Option<String>,
+    /// The id of the grant that it concerns.
     pub grant: Option<String>,
     /// The id of a case that is neither a grant nor an ask.
     pub id: Option<String>,
+    /// The id of the ask that it concerns.
     pub ask: Option<String>,
+    /// The selectors that it concerns.
     pub selectors: Vec<String>,
+    /// The record or field that it concerns.
     pub path: Option<String>,
 }
 
@@ -128,7 +155,7 @@ impl<T: Any + Debug + Send + Sync> Output for T {}
 pub type AnyOutput = Box<dyn Output>;
 
 /// Gives an answer its type back. `None` if it holds another type, which is a bug.
-pub fn downcast<T: Output>((output, told): Answer<AnyOutput>) -> Option<Answer<T>> {
+pub fn downcast<T: Output>((output, deliveries): Answer<AnyOutput>) -> Option<Answer<T>> {
     let output: Box<dyn Any> = output;
-    Some((*output.downcast().ok()?, told))
+    Some((*output.downcast().ok()?, deliveries))
 }

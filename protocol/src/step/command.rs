@@ -1,13 +1,13 @@
 //! The commands that the engine takes, and their answers.
 //!
 //! A [`Command`] is a struct that names the type of its output. Those that need the engine's memory
-//! stand in the table below. All others are [`Task`]s, and stand in the module that they concern.
-//! All are given in the same way.
+//! are declared in the table below. All others are [`Task`]s, and are declared in the module that
+//! they concern. Callers run both in the same way.
 //!
-//! A command comes with a ticket; its answer carries the same ticket, and comes after all that it
-//! depends on is durable. Peers are named by petname, ids by any unambiguous beginning: the engine
-//! resolves them, since it alone knows what exists. Values cross this door only where a person
-//! asked for them.
+//! A command comes with a ticket. Its answer carries the same ticket, and comes after all that it
+//! depends on is durable. Peers are named by petname, and ids by any unambiguous beginning. The
+//! engine resolves them, since it alone knows what exists. An answer holds values only where a
+//! person asked for them.
 
 use std::{fmt::Debug, time::Duration};
 
@@ -33,7 +33,9 @@ use crate::{
 /// A page of a listing: at most `limit` items, after the one whose cursor is `after`.
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub struct Page {
+    /// The most items to return.
     pub limit: usize,
+    /// The cursor of the last item of the previous page.
     pub after: Option<String>,
 }
 
@@ -50,7 +52,7 @@ impl Page {
             Some(after) => items
                 .iter()
                 .position(|item| cursor(item) == *after)
-                .map_or(0, |place| place + 1),
+                .map_or(0, |index| index + 1),
             None => 0,
         };
         self.cut(items.into_iter().skip(start), cursor)
@@ -62,31 +64,42 @@ impl Page {
         items: impl Iterator<Item = T>,
         cursor: impl Fn(&T) -> String,
     ) -> Listing<T> {
-        let mut rest: Vec<T> = items.take(self.limit.saturating_add(1)).collect();
-        let more = rest.len() > self.limit;
-        rest.truncate(self.limit);
-        let next = if more { rest.last().map(&cursor) } else { None };
-        Listing { items: rest, next }
+        // One more item than the limit shows whether another page follows.
+        let mut items: Vec<T> = items.take(self.limit.saturating_add(1)).collect();
+        let has_more = items.len() > self.limit;
+        items.truncate(self.limit);
+        let next = if has_more {
+            items.last().map(&cursor)
+        } else {
+            None
+        };
+        Listing { items, next }
     }
 }
 
 /// One field to write.
 #[derive(Clone, Debug)]
 pub struct SetItem {
+    /// The field.
     pub path: FieldPath,
     /// The type that the caller named.
     pub explicit: Option<Type>,
     /// The type that the kind's schema names.
     pub schema: Option<Type>,
+    /// The new value.
     pub input: Input,
 }
 
 /// A value as it comes in.
 #[derive(Clone)]
 pub enum Input {
-    /// Text to parse as the field's type. `readings` are its values in the types that the caller
-    /// parses itself.
-    Written { text: String, readings: Vec<Value> },
+    /// Text to parse as the field's type.
+    Written {
+        /// The text as it was typed.
+        text: String,
+        /// Its values in the types that the caller parses itself.
+        readings: Vec<Value>,
+    },
     /// A value that has its type already (lists, maps, bytes, importers).
     Typed(Value),
 }
@@ -103,7 +116,9 @@ impl std::fmt::Debug for Input {
 pub struct ImportItem {
     /// Its path if it matches no existing record.
     pub record: RecordPath,
+    /// Its values.
     pub fields: Vec<(FieldName, Value)>,
+    /// What matches it with an existing record.
     pub identity: Identity,
     /// Whom it is about, on a company's node: a peer's name, or `everybody`.
     pub about: Option<String>,
@@ -153,10 +168,11 @@ pub struct Settled {
 /// A page of an import. Repeating it changes nothing.
 #[derive(Debug, Default)]
 pub struct ImportPage {
+    /// The records of this page.
     pub items: Vec<ImportItem>,
-    /// What is settled about the first items, one for each. The others are matched.
+    /// What the plan has found for the first items, one for each. The others are matched.
     pub settled: Vec<Settled>,
-    /// Whether a watcher wants an event for each field, also of the new records that are settled.
+    /// Whether a watcher wants an event for each field, also of the new records that are planned.
     pub is_watched: bool,
     /// Where its values come from, as the history of a field shows it.
     pub source: String,
@@ -173,18 +189,25 @@ pub struct ImportPage {
 /// Whether our person agreed to change values that others hold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub enum Consent {
+    /// They were not asked, or said no.
     #[default]
     Missing,
+    /// They agreed.
     Given,
 }
 
 /// What `ask` and `grant` share.
 #[derive(Clone, Debug)]
 pub struct Lending {
+    /// The peer's petname.
     pub peer: String,
+    /// What is asked for or lent.
     pub selectors: Vec<Selector>,
+    /// What it is for.
     pub purpose: Purpose,
+    /// When the grant ends, if ever.
     pub until: Option<Timestamp>,
+    /// How the values are passed on.
     pub mode: Mode,
     /// The set of terms that an ask brings, or that a grant goes under in place of the default.
     pub terms: Option<String>,
@@ -285,23 +308,36 @@ impl AnyCommand {
 
 /// Makes a struct that is a [`Command`], and a case of [`AnyCommand`], from each line.
 macro_rules! commands {
-    ($( $(#[$doc:meta])* $name:ident { $($(#[$note:meta])* $field:ident: $of:ty),* $(,)? } -> $output:ty; )*) => {
+    ($(
+        $(#[$doc:meta])*
+        $name:ident { $($(#[$note:meta])* $field:ident: $of:ty),* $(,)? } -> $output:ty;
+    )*) => {
         /// A command of any type, on its way to the engine. Only [`Command::erase`] makes one.
         #[derive(Debug)]
         pub enum AnyCommand {
+            /// A command that needs only the store.
             #[non_exhaustive]
             Task(Box<dyn AnyTask>),
+            /// A command for this assistant's engine.
             #[non_exhaustive]
             AsAgent(AgentId, Box<AnyCommand>),
+            /// A command that lends these computed answers.
             #[non_exhaustive]
             WithAnswers(MonthlyAnswers, Box<AnyCommand>),
+            /// A shard's command, which records the shared items that it changes.
             #[non_exhaustive]
             Noting(ChangedNames, Box<AnyCommand>),
+            /// A command that the audit log attributes to this actor.
             #[non_exhaustive]
             By(Actor, Box<AnyCommand>),
+            /// A command whose step also writes this rider.
             #[non_exhaustive]
             Riding(std::sync::Arc<dyn Rider>, Box<AnyCommand>),
-            $( #[non_exhaustive] $name { $($field: $of),* }, )*
+            $(
+                #[doc = concat!("The command [`struct@", stringify!($name), "`].")]
+                #[non_exhaustive]
+                $name { $($(#[$note])* $field: $of),* },
+            )*
         }
         $(
             $(#[$doc])*
@@ -322,25 +358,67 @@ macro_rules! commands {
 commands! {
     /// Makes an engine for an assistant and pairs it with the person's. Only a
     /// [`crate::engine::host::Host`] takes it.
-    AddAgent { name: String, company: Option<String> } -> ();
+    AddAgent {
+        /// The assistant's petname.
+        name: String,
+        /// The company behind the assistant, if the person names one.
+        company: Option<String>,
+    } -> ();
+    /// Summarises the state of the node.
     Status {} -> StatusView;
 
     // Records.
-    /// Writes fields and sets whom records are about, atomically. [`crate::peer::about::read`]
-    /// resolves the names.
-    Set { items: Vec<SetItem>, about: Vec<(RecordPath, String)> } -> Vec<Written>;
-    Import { page: ImportPage } -> ImportedView;
-    /// Undoes one page of an import, newest first. `after` is the page undone last. Later manual
-    /// changes stay.
-    UndoImport { import: String, consent: Consent, after: Option<u32> } -> UndoneView;
-    Get { paths: Vec<Path>, from: Option<String>, why: Why } -> Vec<FieldView>;
-    List { kind: Option<Kind>, record: Option<RecordPath>, from: Option<String>, page: Page } -> Listing<RecordView>;
-    /// Returns how many fields were removed.
-    Remove { path: Path } -> u64;
+    /// Writes fields and sets whom records are about, atomically.
+    Set {
+        /// The fields to write.
+        items: Vec<SetItem>,
+        /// Records, each with a name that [`crate::peer::about::read`] resolves.
+        about: Vec<(RecordPath, String)>,
+    } -> Vec<Written>;
+    /// Imports one page of records.
+    Import {
+        /// The records, and how to import them.
+        page: ImportPage,
+    } -> ImportedView;
+    /// Undoes one page of an import, newest first. Later manual changes stay.
+    UndoImport {
+        /// The import's id, or its beginning.
+        import: String,
+        /// Whether lent fields may change.
+        consent: Consent,
+        /// The page that was undone last.
+        after: Option<u32>,
+    } -> UndoneView;
+    /// Reads our own fields, or those that a peer lends.
+    Get {
+        /// The records and fields to read.
+        paths: Vec<Path>,
+        /// The lender's petname, or `None` for our own records.
+        from: Option<String>,
+        /// Why lent values are read.
+        why: Why,
+    } -> Vec<FieldView>;
+    /// Lists our own records, or those that a peer lends, without values.
+    List {
+        /// Only the records of this kind.
+        kind: Option<Kind>,
+        /// Only this record.
+        record: Option<RecordPath>,
+        /// The lender's petname, or `None` for our own records.
+        from: Option<String>,
+        /// The page to return.
+        page: Page,
+    } -> Listing<RecordView>;
+    /// Removes a record or a field. Returns how many fields were removed.
+    Remove {
+        /// What to remove.
+        path: Path,
+    } -> u64;
 
     // Pairing.
-    /// Returns the invitation's id, its text and when it expires.
+    /// Makes an invitation. Returns its id, its text and when it expires.
     Invite {
+        /// How long it stays open.
         lifetime: Duration,
         /// The label of the customer's account.
         account: Option<String>,
@@ -349,80 +427,219 @@ commands! {
         /// It goes out once both sides are paired, unless its `until` has passed by then.
         ask: Option<Box<Asking>>,
     } -> (InvitationId, String, Timestamp);
-    /// Makes a counter code with our present addresses. Whoever pairs by it gets the ask.
-    AddCode { ask: Option<Box<Asking>>, at: CodeAt, app: Option<String> } -> CodeView;
+    /// Makes a counter code.
+    AddCode {
+        /// It goes to whoever pairs by the code.
+        ask: Option<Box<Asking>>,
+        /// The addresses that the code names.
+        at: CodeAt,
+        /// The URL to which its picture links.
+        app: Option<String>,
+    } -> CodeView;
     /// The counter codes that are not withdrawn, newest first.
     Codes {} -> Vec<CodeView>;
     /// Accepts an invitation or a counter code.
-    Accept { text: String, petname: Option<String> } -> PairingView;
+    Accept {
+        /// A text that contains it.
+        text: String,
+        /// The petname to give the new peer.
+        petname: Option<String>,
+    } -> PairingView;
     /// Looks for a known peer at the addresses of an invitation. Returns its petname and these
     /// addresses.
-    Moved { text: String, peer: String } -> (String, Vec<String>);
+    Moved {
+        /// A text that contains the invitation.
+        text: String,
+        /// The peer's petname.
+        peer: String,
+    } -> (String, Vec<String>);
     /// How far a pairing is now.
-    Pairing { id: InvitationId } -> PairingView;
-    /// Answers once the pairing has gone past `seen`.
-    AwaitPairing { id: InvitationId, seen: PairingStage } -> PairingView;
-    Confirm { id: InvitationId, words: WordsAre } -> PairingView;
+    Pairing {
+        /// The pairing.
+        id: InvitationId,
+    } -> PairingView;
+    /// Answers once the pairing has gone past a stage.
+    AwaitPairing {
+        /// The pairing.
+        id: InvitationId,
+        /// The last stage that the caller knows of.
+        seen: PairingStage,
+    } -> PairingView;
+    /// Confirms or declines a pairing, after our person has compared its words.
+    Confirm {
+        /// The pairing.
+        id: InvitationId,
+        /// The result of the comparison.
+        words: WordsAre,
+    } -> PairingView;
+    /// Lists our invitations.
     Invitations {} -> Vec<InvitationView>;
+    /// Cancels our open invitations, and returns them.
     CancelInvitations {} -> Vec<InvitationView>;
+    /// Lists all peers.
     Peers {} -> Vec<PeerView>;
-    /// Up to `limit` peers in the order of their ids, for a company that has too many for one step.
-    SomePeers { after: Option<RelationshipId>, limit: usize } -> Vec<PeerView>;
-    Peer { name: String } -> PeerView;
-    Rename { old: String, new: String } -> ();
-    Sync { peer: Option<String> } -> Vec<PeerView>;
+    /// Lists peers in the order of their ids, for a company that has too many for one step.
+    SomePeers {
+        /// The last peer of the previous page.
+        after: Option<RelationshipId>,
+        /// The most peers to return.
+        limit: usize,
+    } -> Vec<PeerView>;
+    /// Shows one peer.
+    Peer {
+        /// Its petname.
+        name: String,
+    } -> PeerView;
+    /// Changes a peer's petname.
+    Rename {
+        /// The present petname.
+        old: String,
+        /// The new one.
+        new: String,
+    } -> ();
+    /// Syncs with peers now.
+    Sync {
+        /// The petname of one peer, or `None` for all.
+        peer: Option<String>,
+    } -> Vec<PeerView>;
     /// Ends a relationship. Returns the ids of the grants that this revoked.
-    Forget { peer: String } -> Vec<String>;
-    /// Resumes the suspended grants to this peer.
-    Resume { peer: String } -> Vec<GrantView>;
+    Forget {
+        /// The peer's petname.
+        peer: String,
+    } -> Vec<String>;
+    /// Resumes the suspended grants to a peer.
+    Resume {
+        /// The peer's petname.
+        peer: String,
+    } -> Vec<GrantView>;
     /// Accepts a peer's restored backup that waits for our person's approval.
-    AcceptBackup { peer: String } -> ();
+    AcceptBackup {
+        /// The peer's petname.
+        peer: String,
+    } -> ();
 
     // Lending.
-    /// Returns the ask's id.
-    Ask { lending: Lending, optional: Vec<Selector>, reason: Option<String>, benefit: Option<String> } -> String;
-    WithdrawAsk { ask: String } -> ();
-    AnswerAsk {
+    /// Asks a peer for fields. Returns the ask's id.
+    Ask {
+        /// Whom to ask, and for which required fields.
+        lending: Lending,
+        /// The fields that we would also like.
+        optional: Vec<Selector>,
+        /// Why we ask.
+        reason: Option<String>,
+        /// What the lender gets in return.
+        benefit: Option<String>,
+    } -> String;
+    /// Withdraws an open ask of ours.
+    WithdrawAsk {
+        /// The ask's id, or its beginning.
         ask: String,
+    } -> ();
+    /// Grants what a peer has asked for.
+    AnswerAsk {
+        /// The ask's id, or its beginning.
+        ask: String,
+        /// The part of the ask to grant. If it is empty, the ask is not narrowed.
         only: Vec<Selector>,
+        /// When the grant ends. Defaults to the end in the ask.
         until: Option<Timestamp>,
         /// Defaults to the mode of the ask.
         mode: Option<Mode>,
         /// Defaults to the person's default terms.
         terms: Option<String>,
     } -> GrantedView;
-    DeclineAsk { ask: String, reason: Option<String> } -> ();
-    Grant { lending: Lending, lease: Option<Duration> } -> GrantedView;
+    /// Declines a peer's ask.
+    DeclineAsk {
+        /// The ask's id, or its beginning.
+        ask: String,
+        /// The reason, which the peer sees.
+        reason: Option<String>,
+    } -> ();
+    /// Lends fields without an ask.
+    Grant {
+        /// To whom, and what.
+        lending: Lending,
+        /// How long the holder may read without hearing from us, in place of the default.
+        lease: Option<Duration>,
+    } -> GrantedView;
     /// Writes fields of one record about a customer, and gives them for good, all or nothing.
-    /// Repeating it changes nothing. With `everybody` as the peer, it writes a record about
-    /// everybody and makes no gift.
-    Give { peer: String, items: Vec<SetItem>, purpose: Purpose } -> ();
-    RevokeGrant { grant: String } -> RevokedView;
-    RevokePeer { peer: String, selectors: Vec<Selector> } -> RevokedView;
+    /// Repeating it changes nothing.
+    Give {
+        /// The customer. With `everybody`, it writes a record about everybody and makes no gift.
+        peer: String,
+        /// The fields of the record.
+        items: Vec<SetItem>,
+        /// What they are given for.
+        purpose: Purpose,
+    } -> ();
+    /// Revokes one grant.
+    RevokeGrant {
+        /// The grant's id, or its beginning.
+        grant: String,
+    } -> RevokedView;
+    /// Revokes what we lend to a peer, in whichever grants it is.
+    RevokePeer {
+        /// The peer's petname.
+        peer: String,
+        /// What to revoke. If it is empty, everything is revoked.
+        selectors: Vec<Selector>,
+    } -> RevokedView;
     /// Ends a grant that we hold.
-    GiveBack { grant: String } -> ();
-    /// Removes one page of what a grant in mode give brought, after this record. Returns how many
-    /// fields were removed, and the next cursor.
-    RemoveGift { grant: String, after: Option<RecordPath> } -> (u64, Option<RecordPath>);
-    /// A company's customers, each with what it lends for these purposes, or for any. The output
-    /// follows `people`, and ends early once it is large, though never before the first. An unknown
-    /// id is listed as closed.
-    ReadPeople { people: Vec<RelationshipId>, purposes: Option<Vec<Purpose>>, usage: Usage } -> Vec<PersonView>;
-    /// Who read, downloaded or answered what, newest first. It may be narrowed to a customer and to
-    /// an actor's name.
-    ReadAudit { customer: Option<String>, by: Option<String>, page: Page } -> Listing<LineView>;
+    GiveBack {
+        /// The grant's id, or its beginning.
+        grant: String,
+    } -> ();
+    /// Removes one page of what a grant in mode give brought. Returns how many fields were removed,
+    /// and the next cursor.
+    RemoveGift {
+        /// The grant's id, or its beginning.
+        grant: String,
+        /// The cursor that the previous page returned.
+        after: Option<RecordPath>,
+    } -> (u64, Option<RecordPath>);
+    /// A company's customers, each with what it lends. The output follows `people`, and ends early
+    /// once it is large, though never before the first.
+    ReadPeople {
+        /// The customers. An unknown id is listed as closed.
+        people: Vec<RelationshipId>,
+        /// Only the grants for these purposes, or `None` for all.
+        purposes: Option<Vec<Purpose>>,
+        /// What happens to the values.
+        usage: Usage,
+    } -> Vec<PersonView>;
+    /// Who read, downloaded or answered what, newest first.
+    ReadAudit {
+        /// Only the lines about this customer.
+        customer: Option<String>,
+        /// Only the lines of the actor with this name.
+        by: Option<String>,
+        /// The page to return.
+        page: Page,
+    } -> Listing<LineView>;
     /// Our limits that others have reached in the last day of this run.
     LimitsReached {} -> Vec<ReachedView>;
     /// Counts one use of each field, durably, without reading it. It is refused unless all are lent
     /// for this purpose.
-    ReportUse { peer: String, paths: Vec<FieldPath>, purpose: Purpose, reason: String } -> ();
+    ReportUse {
+        /// The lender.
+        peer: String,
+        /// The fields that were used.
+        paths: Vec<FieldPath>,
+        /// What they were used for.
+        purpose: Purpose,
+        /// A few words that the lender sees with the count.
+        reason: String,
+    } -> ();
     /// Chooses an offer for a wish, and returns whether all is lent already. If not, the choice
     /// waits for the seller or for its signature. The caller has tested the offer's criteria, and
     /// checked a stranger's domain. Computed answers among what is lent come by [`WithAnswers`].
     ChooseOffer {
+        /// The wish.
         wish: IntentId,
+        /// The chosen offer.
         offer: Picked,
-        /// The part of the offer's `asks` to lend. Without it all are lent, unless one is delicate.
+        /// The part of the offer's `asks` to lend. Without it all are lent, unless one is
+        /// sensitive.
         only: Option<Vec<FieldPath>>,
         /// Defaults to the wish's terms.
         terms: Option<String>,
@@ -431,7 +648,10 @@ commands! {
         shunned: Vec<MarketUrl>,
     } -> bool;
     /// Acts on a post from one of a seller's boxes for choices. Repeating it is harmless.
-    TakeChoice { post: Vec<u8> } -> ChoiceIs;
+    TakeChoice {
+        /// The bytes of the post.
+        post: Vec<u8>,
+    } -> ChoiceIs;
 }
 
 /// The offer that a person chooses.
@@ -449,6 +669,7 @@ pub enum ChoiceIs {
     /// The pairing is under way or has to wait. Pass the post again after a while, since the
     /// customer may not answer at once.
     Waiting,
+    /// The seller is paired with the customer.
     Connected,
     /// It does not open, its offer cannot be chosen, or its invitation is used, expired or names an
     /// address.
@@ -458,7 +679,9 @@ pub enum ChoiceIs {
 /// A person's verdict after comparing the pairing words.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum WordsAre {
+    /// Both screens show the same words.
     TheSame,
+    /// They differ, so somebody may be in the middle.
     Different,
 }
 
@@ -505,7 +728,9 @@ impl Import {
 /// What a preview does with a field that does not exist.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Missing {
+    /// The command is refused.
     Refused,
+    /// The field is left out.
     Skipped,
 }
 

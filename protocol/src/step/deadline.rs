@@ -14,16 +14,16 @@ use crate::{
 
 /// The type of the deadline by which a pairing has to be confirmed.
 pub(crate) const PAIRING: u16 = 0;
-/// The types of the deadlines of a person's wish and of a company's offer, which belong to no
-/// relationship.
+/// The type of the deadline of a person's wish, which belongs to no relationship.
 pub(crate) const WISH: u16 = u16::MAX;
+/// The type of the deadline of a company's offer, which belongs to no relationship.
 pub(crate) const OFFER: u16 = u16::MAX - 1;
 
 /// One deadline's row. Its time and the id of its case are in its key.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 pub(crate) struct Deadline {
     pub(crate) relationship: RelationshipId,
-    /// How often a pairing's deadline was postponed because the other side was not heard.
+    /// How often a pairing's deadline was postponed because the other side did not answer.
     pub(crate) tries: u8,
     /// The type of its case, or [`PAIRING`].
     pub(crate) case: u16,
@@ -45,6 +45,7 @@ impl Deadline {
         Self::new(RelationshipId::from_bytes([0; 16]), case)
     }
 
+    /// Stores the deadline of the case with this id, and has the engine wake up for it.
     pub(crate) fn set(self, tx: &mut Tx<'_>, at: Timestamp, id: impl Into<[u8; 16]>) {
         let key = Key::end(at, self.relationship, id);
         // Peers choose ids, so the key includes the type, or one case's deadline could overwrite

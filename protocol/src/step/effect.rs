@@ -26,18 +26,27 @@ pub enum Message {
     Bytes(Vec<u8>),
     /// A request with what this session's peer does not have yet.
     Sync {
+        /// The session.
         session: SessionRef,
+        /// The id of the request.
         outbound_id: OutboundId,
     },
     /// The same, as the answer to the request with this counter.
-    SyncAnswer { session: SessionRef, counter: u64 },
+    SyncAnswer {
+        /// The session.
+        session: SessionRef,
+        /// The counter of the request.
+        counter: u64,
+    },
 }
 
 /// One live session. Its id is valid only on its link, so that two peers who choose the same id
 /// learn nothing of each other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct SessionRef {
+    /// The id that the initiator chose.
     pub id: SessionId,
+    /// The link that the session runs on.
     pub link: Link,
 }
 
@@ -45,36 +54,66 @@ pub struct SessionRef {
 #[derive(Debug)]
 pub enum Effect {
     /// Answer a command.
-    Reply { ticket: Ticket, outcome: Outcome },
+    Reply {
+        /// The command's ticket.
+        ticket: Ticket,
+        /// Its output or its refusal.
+        outcome: Outcome,
+    },
     /// Notify watchers.
     Happened(WatchEvent),
     /// Try these addresses once.
     Dial {
+        /// The id that the resulting event repeats.
         outbound_id: OutboundId,
+        /// The multiaddrs to try.
         addresses: Vec<String>,
     },
     /// Close a link.
-    Close { link: Link },
+    Close {
+        /// The link.
+        link: Link,
+    },
     /// Keep this link open, since its peer has proved a relationship.
-    Protect { link: Link },
+    Protect {
+        /// The link.
+        link: Link,
+    },
     /// Send a request. Its answer or failure carries the same `outbound_id`.
     Send {
+        /// The id of the request.
         outbound_id: OutboundId,
+        /// The link to send it on.
         link: Link,
+        /// The protocol that it belongs to.
         channel: Channel,
+        /// Its content.
         message: Message,
     },
     /// Answer a request.
     Answer {
+        /// The request.
         exchange: Exchange,
+        /// The content of the answer.
         message: Message,
     },
     /// Refuse a request without an answer.
-    Refuse { exchange: Exchange },
+    Refuse {
+        /// The request.
+        exchange: Exchange,
+    },
     /// Gossip to one of the mailbox topics.
-    Publish { topic: u8, bytes: Vec<u8> },
+    Publish {
+        /// The topic's number.
+        topic: u8,
+        /// The hint.
+        bytes: Vec<u8>,
+    },
     /// Listen to these mailbox topics, and no others.
-    Subscribe { topics: Vec<u8> },
+    Subscribe {
+        /// The topics' numbers.
+        topics: Vec<u8>,
+    },
     /// Replace the vault file durably, then report [`crate::step::event::Event::VaultReplaced`].
     ReplaceVault,
     /// Do something at a market.
@@ -86,8 +125,11 @@ pub enum Effect {
 pub enum Errand {
     /// Like [`Effect::Dial`], but tries these boxes too unless an address answers soon.
     Dial {
+        /// The id that the resulting event repeats.
         outbound_id: OutboundId,
+        /// The multiaddrs to try first.
         addresses: Vec<String>,
+        /// The boxes to try.
         boxes: Vec<Route>,
     },
     /// Opens a box unless it is open, and reads it until it is closed or the engine ends.
@@ -97,8 +139,11 @@ pub enum Errand {
     /// Posts these bytes to each box, once and without a retry.
     /// [`crate::step::event::Event::Stored`] follows if any market took them, and else `Failed`.
     Keep {
+        /// The id that the resulting event repeats.
         outbound_id: OutboundId,
+        /// The boxes, each with its market.
         boxes: Vec<(MarketAccess, BoxName)>,
+        /// The bytes of the post.
         post: Vec<u8>,
     },
 }
@@ -106,7 +151,9 @@ pub enum Errand {
 /// A way to call somebody through a market.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Route {
+    /// The market.
     pub market: MarketAccess,
+    /// The box of whoever is called.
     pub to: BoxName,
     /// Our box at that market for the answers. Unless the engine has it open, it lasts as long as
     /// the link.
@@ -116,14 +163,18 @@ pub struct Route {
 /// One of our boxes, at which others call us.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OwnBox {
+    /// The market that has it.
     pub market: MarketAccess,
+    /// The secret that opens and reads it.
     pub secret: BoxSecret,
+    /// Whom it is for.
     pub serves: Serves,
 }
 
 /// Whom a box of ours is for. A link that comes through it serves nobody else.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Serves {
+    /// One peer.
     Peer(RelationshipId),
     /// Whoever accepts this invitation of a person.
     Invitation(InvitationId),

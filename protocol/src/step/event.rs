@@ -15,64 +15,124 @@ use crate::{
 #[derive(Debug)]
 pub enum Event {
     /// A command from our own side.
-    Command { ticket: Ticket, command: AnyCommand },
+    Command {
+        /// The number that its answer repeats.
+        ticket: Ticket,
+        /// The command.
+        command: AnyCommand,
+    },
     /// The engine's wake-up time has come. A tick may also come at other times.
     Tick,
     /// All addresses that this node listens on, or those that it announces in their place.
-    Listening { addresses: Vec<String> },
+    Listening {
+        /// The multiaddrs.
+        addresses: Vec<String>,
+    },
     /// This machine's addresses or routes changed, so peers that were not reached may be now.
     NetworkChanged,
-    /// A node is connected. `outbound_id` names our dial, if one led to it.
+    /// A node is connected.
     LinkUp {
+        /// The new link.
         link: Link,
+        /// Our dial, if one led to it.
         outbound_id: Option<OutboundId>,
     },
-    /// Like `LinkUp`, for a node that called us from a known place.
-    Called { link: Link, origin: Origin },
+    /// Like `LinkUp`, for a node that called us from a known network address.
+    Called {
+        /// The new link.
+        link: Link,
+        /// Where the call came from.
+        origin: Origin,
+    },
     /// Like `LinkUp`, for a node that called us through one of our boxes.
-    CalledAtBox { link: Link, serves: Serves },
+    CalledAtBox {
+        /// The new link.
+        link: Link,
+        /// Whom the box is for.
+        serves: Serves,
+    },
     /// A market has stored the post of [`crate::step::effect::Errand::Keep`].
-    Stored { outbound_id: OutboundId },
-    /// A kept message lay in the box of this peer. `post` is its whole bytes, and the same may come
-    /// again.
-    Collected { peer: RelationshipId, post: Vec<u8> },
+    Stored {
+        /// The id of the request to store it.
+        outbound_id: OutboundId,
+    },
+    /// A kept message was in our box for a peer. The same one may come again.
+    Collected {
+        /// The peer.
+        peer: RelationshipId,
+        /// The bytes of the post.
+        post: Vec<u8>,
+    },
     /// The same for a box of the counter.
-    CollectedAtCounter { post: Vec<u8> },
+    CollectedAtCounter {
+        /// The bytes of the post.
+        post: Vec<u8>,
+    },
     /// A market has opened our box for this peer.
     BoxOpened {
+        /// The peer.
         peer: RelationshipId,
+        /// The box.
         address: BoxAddress,
     },
     /// A market says that our box for this peer is not there.
     BoxMissing {
+        /// The peer.
         peer: RelationshipId,
+        /// The box.
         address: BoxAddress,
     },
     /// A link was closed.
-    LinkDown { link: Link },
+    LinkDown {
+        /// The link.
+        link: Link,
+    },
     /// A dial failed.
-    DialFailed { outbound_id: OutboundId },
+    DialFailed {
+        /// The id of the dial.
+        outbound_id: OutboundId,
+    },
     /// A request from another node.
     Request {
+        /// The link that it came on.
         link: Link,
+        /// The id that our answer repeats.
         exchange: Exchange,
+        /// The protocol that it belongs to.
         channel: Channel,
+        /// Its content.
         bytes: Vec<u8>,
     },
     /// The answer to a request of ours.
     Answered {
+        /// The id of the request.
         outbound_id: OutboundId,
+        /// The content of the answer.
         bytes: Vec<u8>,
     },
     /// A request of ours got no answer. The other side may or may not have acted on it.
-    Failed { outbound_id: OutboundId },
+    Failed {
+        /// The id of the request.
+        outbound_id: OutboundId,
+    },
     /// A gossip message of a mailbox topic.
-    Hint { topic: u8, bytes: Vec<u8> },
+    Hint {
+        /// The topic's number.
+        topic: u8,
+        /// The message.
+        bytes: Vec<u8>,
+    },
     /// Whether the disk is nearly full, which holds each peer to a small quota. At the start it is
     /// not.
-    Room { is_short: bool },
+    Room {
+        /// The new state.
+        is_short: bool,
+    },
     /// Whether the disk is full, which refuses our commands that add data. At the start it is not.
-    Full { is_full: bool },
+    Full {
+        /// The new state.
+        is_full: bool,
+    },
     /// The vault file on disk is up to date.
     VaultReplaced,
     /// The node is about to stop, so the engine saves what it needs from memory.

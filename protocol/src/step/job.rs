@@ -25,45 +25,75 @@ use crate::{
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Job {
     /// Delete the pending deliveries of an ended grant.
-    DropDue { grant: GrantId },
+    DropDue {
+        /// The grant.
+        grant: GrantId,
+    },
     /// Drop the cells of revoked selectors, then confirm that to the lender.
     Purge {
+        /// The relationship with the lender.
         relationship: RelationshipId,
+        /// The grant.
         grant: GrantId,
+        /// The indexes of its revoked selectors.
         selectors: Vec<u16>,
+        /// Whether the lender gets a confirmation.
         announce: Announce,
     },
     /// Reseal a bucket's rows under a new key, so that deleted rows in the store's old bytes no
     /// longer open.
     Reseal {
+        /// The bucket.
         bucket: u8,
+        /// How far its rotation has come.
         stage: ResealStage,
+        /// Whether another rotation has to follow this one.
         again: bool,
     },
     /// Drop these selectors' cells and keys below the given epochs. After a restore, their owner
     /// resends everything.
     DropOlder {
+        /// The grant.
         grant: Scoped<GrantId>,
+        /// The index of each selector, with the lowest epoch that stays.
         below: Vec<(u16, u32)>,
+        /// The key of the last row that was handled.
         after: Option<Vec<u8>>,
         /// Whom to move in a company's feed at the end. An earlier release stored none.
         lender: Option<RelationshipId>,
     },
     /// After a start, apply the entries that waited for an update, one relationship per step.
-    Reread { after: Option<RelationshipId> },
-    /// Send the confirmations of purges that all systems of a company have followed, and then do it
-    /// `again`.
-    Release { after: Option<Vec<u8>>, again: bool },
+    Reread {
+        /// The last relationship that was handled.
+        after: Option<RelationshipId>,
+    },
+    /// Send the confirmations of purges that all systems of a company have followed.
+    Release {
+        /// The key of the last row that was handled.
+        after: Option<Vec<u8>>,
+        /// Whether another pass has to follow this one.
+        again: bool,
+    },
     /// Ask all customers. The question and the cursor have a row of their own, which outlasts the
     /// job.
     AskEverybody,
     /// Send the changes of our standing offers to those who follow them.
-    TellFollowers { after: Option<RelationshipId> },
-    /// Does nothing. Jobs are stored by the number of their variant, so this one keeps its place.
-    Pack { after: Option<Vec<u8>> },
-    /// Resume the gifts and loans to the customers who were heard before the company's review of a
+    TellFollowers {
+        /// The last relationship that was handled.
+        after: Option<RelationshipId>,
+    },
+    /// Does nothing. Jobs are stored by the number of their variant, so this one keeps its
+    /// position.
+    Pack {
+        /// The cursor that an earlier release stored.
+        after: Option<Vec<u8>>,
+    },
+    /// Resume the gifts and grants to the customers who synced before the company's review of a
     /// restore.
-    GiveAgain { after: Option<RelationshipId> },
+    GiveAgain {
+        /// The last relationship that was handled.
+        after: Option<RelationshipId>,
+    },
 }
 
 /// The progress of a bucket's key rotation. A bucket has one such job, and a removal meanwhile
@@ -73,14 +103,20 @@ pub enum ResealStage {
     /// The new key is not in the vault file yet.
     Waiting,
     /// Rows are being resealed under the new key, from this cursor on.
-    Rows { table: u8, after: Option<Vec<u8>> },
+    Rows {
+        /// The byte of the table that is being resealed.
+        table: u8,
+        /// The key of the last row that was handled.
+        after: Option<Vec<u8>>,
+    },
     /// No row needs the old key, but it is still in the vault file.
     Finished,
 }
 
-/// Whether the end of a purge is told to the other side.
+/// Whether the other side is notified of the end of a purge.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Announce {
+    /// It gets a `Purged` entry.
     Tell,
     /// Found only in jobs that an earlier release stored.
     Silent,
@@ -114,15 +150,13 @@ impl Job {
 
         selectors.sort_unstable();
         selectors.dedup();
-        tx.put(
-            &key,
-            &Self::Purge {
-                relationship,
-                grant,
-                selectors,
-                announce: Announce::Tell,
-            },
-        );
+        let job = Self::Purge {
+            relationship,
+            grant,
+            selectors,
+            announce: Announce::Tell,
+        };
+        tx.put(&key, &job);
         tx.note_job();
         Ok(())
     }
@@ -137,6 +171,7 @@ impl Job {
         }
     }
 
+    /// Starts the bucket's rotation, or has the running one repeat.
     fn reseal_now(tx: &mut Tx<'_>, bucket: u8) -> StoreResult<()> {
         let mut id = [0; 16];
         id[0] = bucket;
@@ -203,7 +238,7 @@ impl Round {
         tx.note_job();
     }
 
-    /// Says whether further buckets wait for the round. Those that wait already keep their turn.
+    /// Sets whether further buckets wait for the round. Those that wait already keep their turn.
     pub(crate) fn set_paced(tx: &mut Tx<'_>, is_paced: bool) -> StoreResult<()> {
         let round = Self::of(tx)?;
         if round.is_paced != is_paced {
@@ -226,22 +261,26 @@ impl Round {
         Ok(round.is_paced)
     }
 
-    /// The time until the next bucket, which is none if the clock went back. `None` if no bucket
+    /// The time until the next bucket, which is zero if the clock went back. `None` if no bucket
     /// waits.
     pub(crate) fn next_in(&self, now: Timestamp) -> Option<Duration> {
-        let (_, at) = self.passed;
-        let left = if now < at {
-            Duration::ZERO
-        } else {
-            (RESEAL_ROUND / 256).saturating_sub(now.since(at))
-        };
-        (!self.waiting.is_empty()).then_some(left)
+        if self.waiting.is_empty() {
+            return None;
+        }
+
+        let (_, passed_at) = self.passed;
+        if now < passed_at {
+            return Some(Duration::ZERO);
+        }
+        let interval = RESEAL_ROUND / 256;
+        Some(interval.saturating_sub(now.since(passed_at)))
     }
 
     /// Passes the next bucket, and starts its resealing if it waits.
     pub(crate) fn advance(tx: &mut Tx<'_>) -> StoreResult<()> {
         let mut round = Self::of(tx)?;
-        let bucket = round.passed.0.wrapping_add(1);
+        let (previous, _) = round.passed;
+        let bucket = previous.wrapping_add(1);
         round.passed = (bucket, tx.wall());
         if round.waiting.remove(&bucket) {
             Job::reseal_now(tx, bucket)?;

@@ -46,10 +46,10 @@ pub(crate) trait Packed: Serialize + Sized {
     const PACKS: Table;
 
     /// Appends what neighbours may have in common.
-    fn write_shape(&self, to: &mut Vec<u8>);
+    fn write_shape(&self, out: &mut Vec<u8>);
 
     /// Appends all else.
-    fn write_rest(&self, to: &mut Vec<u8>);
+    fn write_rest(&self, out: &mut Vec<u8>);
 
     /// Puts the row together again. `None` if these are not its parts.
     fn read(shape: &[u8], rest: &[u8]) -> Option<Self>;
@@ -98,16 +98,17 @@ impl Member {
         // behind.
         let mut bytes = Zeroizing::new(Vec::with_capacity(length_of(row) * 5 / 4));
         row.write_shape(&mut bytes);
-        let middle = bytes.len();
+        let shape_end = bytes.len();
         row.write_rest(&mut bytes);
         Self {
             tag,
-            shape: 0..middle,
-            rest: middle..bytes.len(),
+            shape: 0..shape_end,
+            rest: shape_end..bytes.len(),
             bytes: Rc::new(bytes),
         }
     }
 
+    /// Decodes the row. `None` if it is not of this type.
     pub(super) fn row<T: Packed>(&self) -> Option<T> {
         T::read(self.shape(), self.rest())
     }
@@ -126,7 +127,7 @@ impl Member {
     }
 }
 
-/// An open pack. It may grow to any size, since it is cut only when it is stored.
+/// An open pack. It may grow to any size, since it is split only when it is stored.
 #[derive(Clone)]
 pub(super) struct Pack {
     /// The first tag that it covers.
@@ -138,30 +139,21 @@ pub(super) struct Pack {
 impl Pack {
     /// `None` if this is no pack.
     pub(super) fn decode(plain: &Plain) -> Option<Self> {
-        let tag = |left: &mut &[u8]| {
-            Some(u128::from_be_bytes(
-                left.split_off(..TAG_BYTES)?.try_into().ok()?,
-            ))
-        };
-        let part = |left: &mut &[u8]| {
-            let length: usize = take_stored(left)?;
-            let start = plain.len() - left.len();
-            left.split_off(..length).map(|_| start..start + length)
-        };
-        let mut left = plain.strip_prefix(&VERSION)?;
-        let first = tag(&mut left)?;
+        let mut unread = plain.strip_prefix(&VERSION)?;
+        let first = take_tag(&mut unread)?;
         let mut shapes = Vec::new();
         let mut members = Vec::with_capacity(64);
 
-        while !left.is_empty() {
-            let tag = tag(&mut left)?;
-            let number = usize::from(*left.split_off_first()?);
+        while !unread.is_empty() {
+            let tag = take_tag(&mut unread)?;
+            let number = usize::from(*unread.split_off_first()?);
+            // A shape is written out only where it first occurs.
             if number == shapes.len() {
-                shapes.push(part(&mut left)?);
+                shapes.push(take_part_range(plain, &mut unread)?);
             }
 
             let shape = shapes.get(number)?.clone();
-            let rest = part(&mut left)?;
+            let rest = take_part_range(plain, &mut unread)?;
             members.push(Member {
                 tag,
                 bytes: Rc::clone(plain),
@@ -183,6 +175,22 @@ impl Pack {
     }
 }
 
+fn take_tag(unread: &mut &[u8]) -> Option<u128> {
+    let bytes = unread.split_off(..TAG_BYTES)?;
+    Some(u128::from_be_bytes(bytes.try_into().ok()?))
+}
+
+/// Skips a part with a length prefix, and returns its range in `plain`, of which `unread` is the
+/// end.
+fn take_part_range(plain: &[u8], unread: &mut &[u8]) -> Option<Range<usize>> {
+    let length: usize = take_stored(unread)?;
+    let start = plain.len() - unread.len();
+    unread.split_off(..length)?;
+    Some(start..start + length)
+}
+
+/// Encodes the members that cover the tags from `first` to `last`, halving them until each pack is
+/// small enough.
 fn cut(first: u128, members: &[Member], last: u128, store: &mut impl FnMut(u128, &[u8])) {
     let size_bytes = measure(members);
     if size_bytes > PACK_MAX_BYTES && members.len() > 1 {
@@ -198,14 +206,19 @@ fn cut(first: u128, members: &[Member], last: u128, store: &mut impl FnMut(u128,
     let mut shapes = Vec::new();
     for member in members {
         plain.extend_from_slice(&member.tag.to_be_bytes());
-        let (number, new) = number_of(member.shape(), &mut shapes);
+        let (number, new_shape) = number_of(member.shape(), &mut shapes);
         plain.push(u8::try_from(number).expect("a pack has room for fewer than 256 members"));
-        for part in new.into_iter().chain([member.rest()]) {
-            append(&part.len(), &mut plain);
-            plain.extend_from_slice(part);
+        if let Some(shape) = new_shape {
+            push_part(&mut plain, shape);
         }
+        push_part(&mut plain, member.rest());
     }
     store(last, &plain);
+}
+
+fn push_part(plain: &mut Vec<u8>, part: &[u8]) {
+    append(&part.len(), plain);
+    plain.extend_from_slice(part);
 }
 
 /// An upper bound of the size of a pack of these members. Counting stops once that is too large.
@@ -213,8 +226,10 @@ fn measure(members: &[Member]) -> usize {
     let mut size_bytes = VERSION.len() + TAG_BYTES;
     let mut shapes = Vec::new();
     for member in members {
-        let (_, new) = number_of(member.shape(), &mut shapes);
-        size_bytes += member.size_bytes() + new.map_or(0, |shape| LENGTH_MAX_BYTES + shape.len());
+        size_bytes += member.size_bytes();
+        if let (_, Some(new_shape)) = number_of(member.shape(), &mut shapes) {
+            size_bytes += LENGTH_MAX_BYTES + new_shape.len();
+        }
         if size_bytes > PACK_MAX_BYTES {
             break;
         }

@@ -1,4 +1,4 @@
-//! What a module must say about its rows, so that all shards of a company have the same.
+//! How a module describes the rows that all shards of a company have in common.
 //!
 //! An item is named `WORD/ID`, and its bytes hold its definition and nothing that one shard counts.
 //! A step only notes that it changed one. [`crate::operations::shared`] does the rest, and only in
@@ -23,8 +23,9 @@ use crate::{
 type Read = fn(&Tx<'_>, &str) -> StoreResult<Option<Vec<u8>>>;
 type Adopt = fn(&mut Tx<'_>, &str, Option<&[u8]>) -> StepResult<()>;
 
-/// One sort of shared item. Its word and its rank are stored, so they never change.
+/// One kind of shared item. Its word and its rank are stored, so they never change.
 pub(crate) struct Sort {
+    /// The first part of its items' names.
     pub word: &'static str,
     /// Lower ranks are published and adopted first, so an item may depend on them.
     pub rank: u8,
@@ -43,6 +44,7 @@ impl Sort {
         tx.shared.push(self.name(id));
     }
 
+    /// The name of the item with this id.
     pub(crate) fn name(&self, id: &str) -> String {
         format!("{}/{id}", self.word)
     }
@@ -51,11 +53,14 @@ impl Sort {
 /// Reads an item's bytes. What an older program left out reads as zero, and what a newer one
 /// appended is ignored.
 pub(crate) fn decode<T: Coded>(bytes: &[u8]) -> StepResult<T> {
-    let known = || codec::take_stored(&mut bytes.strip_prefix(&T::VERSION.to_le_bytes())?);
-    codec::decode_row(bytes)
-        .ok()
-        .or_else(known)
-        .ok_or(UNREADABLE)
+    if let Ok(item) = codec::decode_row(bytes) {
+        return Ok(item);
+    }
+
+    let mut fields = bytes
+        .strip_prefix(&T::VERSION.to_le_bytes())
+        .ok_or(UNREADABLE)?;
+    codec::take_stored(&mut fields).ok_or(UNREADABLE)
 }
 
 /// The error for an item that only a newer program can read.
@@ -68,8 +73,9 @@ pub type ChangedNames = Arc<OnceLock<Vec<String>>>;
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(crate) struct Membership {
     pub shard: u8,
-    /// Whether all records that it had before are marked for publishing, and the last one that is.
+    /// Whether all records that it had before are marked for publishing.
     pub is_listed: bool,
+    /// The last record that is marked.
     pub after: Option<Vec<u8>>,
 }
 
@@ -83,15 +89,16 @@ impl Membership {
 
 /// This home's shard, if it has run as one.
 pub(crate) fn shard(tx: &Tx<'_>) -> StoreResult<Option<u8>> {
-    Ok(tx
-        .get::<Membership>(&Membership::key())?
-        .map(|row| row.shard))
+    let membership: Option<Membership> = tx.get(&Membership::key())?;
+    Ok(membership.map(|membership| membership.shard))
 }
 
 /// An id with this home's shard as its last byte, by which any of the company's gateways finds its
 /// home.
 pub(crate) fn of_this_shard<Id: ShortId>(tx: &Tx<'_>, id: Id) -> StoreResult<Id> {
     let mut bytes: [u8; 16] = id.into();
-    bytes[15] = shard(tx)?.unwrap_or(bytes[15]);
+    if let Some(number) = shard(tx)? {
+        bytes[15] = number;
+    }
     Ok(bytes.into())
 }

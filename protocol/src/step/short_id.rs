@@ -20,6 +20,7 @@ const SHOWN_BITS: usize = 3 + 5 * (SHOWN_LETTERS - 1);
 /// What a shown id leads to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ShownRow {
+    /// The relationship that the case belongs to.
     pub relationship: RelationshipId,
     /// The id on the wire.
     pub id: [u8; 16],
@@ -34,13 +35,15 @@ pub(crate) fn enter(
     relationship: RelationshipId,
     id: [u8; 16],
 ) -> StoreResult<[u8; 16]> {
-    let short = |id| u128::from_be_bytes(id) >> (128 - SHOWN_BITS);
-    let near = tx.scan_raw(&index.clone().and(&id[..SHOWN_BITS / 8]), None, usize::MAX)?;
-    let mut shown = id;
-    if near
+    let short_form = |id| u128::from_be_bytes(id) >> (128 - SHOWN_BITS);
+    let prefix = index.clone().and(&id[..SHOWN_BITS / 8]);
+    let neighbours = tx.scan_raw(&prefix, None, usize::MAX)?;
+    let is_taken = neighbours
         .iter()
-        .any(|(key, _)| short(key.last_id()) == short(id))
-    {
+        .any(|(key, _)| short_form(key.last_id()) == short_form(id));
+
+    let mut shown = id;
+    if is_taken {
         tx.rng.fill_bytes(&mut shown);
     }
 

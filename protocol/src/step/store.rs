@@ -20,13 +20,19 @@ pub type StoreResult<T> = Result<T, StoreFault>;
 pub enum StoreFault {
     /// The stored data is inconsistent.
     #[error("the store is damaged: {detail}")]
-    Damaged { detail: String },
+    Damaged {
+        /// What was found.
+        detail: String,
+    },
     /// The disk is full, and nothing of the batch was written.
     #[error("the disk is full")]
     Full,
     /// The operating system refused to read, write or sync.
     #[error("the disk failed: {detail}")]
-    Io { detail: String },
+    Io {
+        /// The error of the operating system or the database.
+        detail: String,
+    },
     /// The rows are intact, but in a layout that this program does not read.
     #[error("the store has the layout of an older program")]
     Older,
@@ -59,12 +65,12 @@ pub trait View {
         false
     }
 
-    /// Says that the first few rows under each prefix are about to be read. It changes no answer.
+    /// Hints that the first few rows under each prefix are about to be read. It changes no answer.
     fn prefetch(&self, _prefixes: &[Vec<u8>]) -> StoreResult<()> {
         Ok(())
     }
 
-    /// Says what the next [`View::prefetch`] will ask for, so that it can be fetched meanwhile. It
+    /// Hints what the next [`View::prefetch`] will ask for, so that it can be fetched meanwhile. It
     /// changes no answer.
     fn fetch_ahead(&self, _prefixes: Vec<Vec<u8>>) {}
 }
@@ -199,7 +205,11 @@ impl View for Overlay<'_> {
     }
 
     fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> StoreResult<Vec<Row>> {
-        let start = after.map_or_else(|| prefix.to_vec(), |key| [key, &[0]].concat());
+        // Appending a zero gives the first key after `after`.
+        let start = match after {
+            Some(key) => [key, &[0]].concat(),
+            None => prefix.to_vec(),
+        };
         let above: Vec<_> = self
             .above
             .writes
@@ -211,17 +221,16 @@ impl View for Overlay<'_> {
         }
 
         // The batch may delete rows that are read here, so more than `limit` are read.
-        let mut rows: BTreeMap<Vec<u8>, Vec<u8>> = self
-            .below
-            .scan(prefix, after, limit.saturating_add(above.len()))?
-            .into_iter()
-            .collect();
-        let complete = rows.len() < limit.saturating_add(above.len());
+        let stored_limit = limit.saturating_add(above.len());
+        let stored = self.below.scan(prefix, after, stored_limit)?;
+        let mut rows: BTreeMap<Vec<u8>, Vec<u8>> = stored.into_iter().collect();
+        let is_complete = rows.len() < stored_limit;
         let last = rows.keys().next_back().cloned();
+
         for (key, value) in above {
             // Stored rows after the last one read are unknown, so later keys are left to the next
             // page.
-            if !complete && last.as_ref().is_some_and(|last| key > last) {
+            if !is_complete && last.as_ref().is_some_and(|last| key > last) {
                 break;
             }
             match value {

@@ -127,7 +127,7 @@ tables! {
     Jobs = b'J', Tight;
     /// Open and used invitations.
     Invitations = b'v', Tight;
-    /// The peers that a vendor has to dial, because they lack entries.
+    /// The peers that a company has to dial, because they lack entries.
     Waiting = b'W', Tight;
     /// Retired: a store with such rows is refused.
     LogIds = b'l', Tight;
@@ -176,8 +176,9 @@ tables! {
     CaseIds = b'5', Tight;
     /// The keys and values that belong to rights requests.
     Rights = b'k', Padded;
-    /// What the checks of a peer's domain showed (0), and which domain of ours a peer was told (1).
-    /// The keys of our restores (2), and what may end a peer's pause (3). Earlier releases used 4.
+    /// What the checks of a peer's domain showed (0), and which domain of ours we announced to a
+    /// peer (1). The keys of our restores (2), and what may end a peer's pause (3). Earlier
+    /// releases used 4.
     Domains = b'8', Tight;
     /// The asks that a rule answered.
     Ruled = b'9', Tight;
@@ -192,8 +193,8 @@ tables! {
     /// Which given values count as our own: the giver of each gift, our decisions, and the values
     /// that answers held.
     Acceptance = b'+', Tight;
-    /// A company's feed: its customers in the order of their last change. The keys say it all, so
-    /// the rows are empty.
+    /// A company's feed: its customers in the order of their last change. The keys hold all the
+    /// data, so the rows are empty.
     Feed = b'>', Raw;
     /// Each customer's position in the feed.
     Listed = b'<', Tight;
@@ -206,7 +207,7 @@ tables! {
     /// What these systems gave for the answers to open rights requests.
     SystemParts = b'%', Padded;
     /// How a relationship began: the ask that waits for the end of its pairing, and the counter
-    /// code that it came by. Behind it stand the boxes that it came through (0).
+    /// code that it came by. The boxes that it came through follow it (0).
     Arrivals = b'Q', Tight;
     /// The URL of a company's mirror, and how far it has come.
     Mirror = b')', Padded;
@@ -216,8 +217,8 @@ tables! {
     Codes = b'x', Tight;
     /// Index from a counter code that we scanned to its relationships.
     Scanned = b'[', Tight;
-    /// The files that a company downloaded. Behind each stand its people (0), and when it is due
-    /// for whom (1).
+    /// The files that a company downloaded. Each is followed by its people (0), and by when it is
+    /// due for whom (1).
     Downloads = b'z', Tight;
     /// What these files hold of each customer (0). At a lender, the selectors that a holder
     /// downloaded (1).
@@ -236,7 +237,7 @@ tables! {
     FollowedOffers = b'.', Padded;
     /// A company's own offers and quotes.
     Offers = b',', Tight;
-    /// What finds these, and who chose them.
+    /// The indexes of these offers, and who chose them.
     OfferIndex = b'/', Tight;
     /// What we last left at a market for each peer, and what we took from it there.
     Postings = b'{', Tight;
@@ -260,25 +261,25 @@ tables! {
     /// Each relationship's thread: whether it is muted or awaits an answer, and its counts of the
     /// day.
     Threads = 0x8e, Tight;
-    /// The threads in the order in which they are listed. The keys say it all, so the rows are
-    /// empty.
+    /// The threads in the order in which they are listed. The keys hold all the data, so the rows
+    /// are empty.
     ThreadPlaces = 0x8f, Raw;
     /// The logins of a company's employees.
     Logins = 0x90, Tight;
     /// What each employee or key did about each customer.
     Audit = 0x91, Tight;
-    /// These lines by their time, for everybody and for each name. The keys say it all, so the rows
-    /// are empty.
+    /// These lines by their time, for everybody and for each name. The keys hold all the data, so
+    /// the rows are empty.
     AuditOrder = 0x92, Raw;
-    /// The calls of the gateway that a program may repeat, and how much room those of each key take
-    /// (0).
+    /// The calls of the gateway that a program may repeat, and how many bytes those of each key
+    /// take (0).
     Calls = 0xa0, Padded;
-    /// These calls in the order in which they are forgotten. The keys say it all, so the rows are
+    /// These calls in the order in which they expire. The keys hold all the data, so the rows are
     /// empty.
     CallEnds = 0xa1, Raw;
     /// The revocations that each peer has not confirmed.
     Recalls = 0xb0, Tight;
-    /// The peers that have not been heard since a market lost our box for them.
+    /// The peers that have not synced since a market lost our box for them.
     LostBoxes = 0xb1, Tight;
     /// The totals of the uses that each peer has reported.
     UseTotals = 0xb8, Tight;
@@ -355,7 +356,8 @@ impl Key {
         key.get(1).copied()
     }
 
-    /// The sixteen bytes that start at `offset` behind the table byte.
+    /// The sixteen bytes that start at `offset` after the table byte, or zeros if the key is too
+    /// short. Prefer an accessor that names the part.
     #[must_use]
     pub fn sixteen(&self, offset: usize) -> [u8; 16] {
         let mut bytes = [0; 16];
@@ -370,13 +372,102 @@ impl Key {
         u16::from_be_bytes([self.0[17], self.0[18]])
     }
 
-    /// The number in the eight bytes that start at `offset` behind the table byte.
+    /// The big-endian number in the eight bytes that start at `offset` after the table byte, or 0
+    /// if the key is too short.
     #[must_use]
     pub fn number(&self, offset: usize) -> u64 {
         self.0
             .get(1 + offset..9 + offset)
             .and_then(|bytes| bytes.try_into().ok())
             .map_or(0, u64::from_be_bytes)
+    }
+}
+
+/// The parts of stored keys, by the layouts that the constructors below declare.
+impl Key {
+    /// The id or tag that a key starts with.
+    #[must_use]
+    pub fn first_id(&self) -> [u8; 16] {
+        self.sixteen(0)
+    }
+
+    /// The second id of a key that starts with two, such as the grant in [`Key::grant`].
+    #[must_use]
+    pub fn second_id(&self) -> [u8; 16] {
+        self.sixteen(16)
+    }
+
+    /// The third id of a key that starts with three, such as the grant in [`Key::readable`].
+    #[must_use]
+    pub fn third_id(&self) -> [u8; 16] {
+        self.sixteen(32)
+    }
+
+    /// The relationship that a key starts with.
+    #[must_use]
+    pub fn relationship_id(&self) -> RelationshipId {
+        self.first_id().into()
+    }
+
+    /// The invitation that a key starts with.
+    #[must_use]
+    pub fn invitation_id(&self) -> InvitationId {
+        self.first_id().into()
+    }
+
+    /// The import that a key starts with.
+    #[must_use]
+    pub fn import_id(&self) -> ImportId {
+        self.first_id().into()
+    }
+
+    /// The sequence in a key that starts with a log, such as [`Key::entry`] or [`Key::flight`].
+    #[must_use]
+    pub fn sequence(&self) -> u64 {
+        self.number(16)
+    }
+
+    /// The record's tag in a [`Key::among`].
+    #[must_use]
+    pub fn indexed_record_tag(&self) -> [u8; 16] {
+        self.sixteen(24)
+    }
+
+    /// The key of the record that a [`Key::among`] points to.
+    #[must_use]
+    pub fn indexed_record_key(&self) -> Self {
+        let kind = self.number(16).to_be_bytes();
+        Self::record(kind, self.indexed_record_tag())
+    }
+
+    /// The record's pseudonym in a [`Key::cell`].
+    #[must_use]
+    pub fn cell_pseudonym(&self) -> Pseudonym {
+        self.sixteen(18).into()
+    }
+
+    /// The time in a [`Key::end`] or a [`Key::call_end`].
+    #[must_use]
+    pub fn deadline_at(&self) -> Timestamp {
+        Timestamp::from_millis(self.number(1))
+    }
+
+    /// The id of the case in a [`Key::end`].
+    #[must_use]
+    pub fn deadline_case_id(&self) -> [u8; 16] {
+        self.sixteen(9)
+    }
+
+    /// The time in a [`Key::download_due`].
+    #[must_use]
+    pub fn due_at(&self) -> Timestamp {
+        Timestamp::from_millis(self.number(17))
+    }
+
+    /// The position in a [`Key::feed`].
+    #[must_use]
+    pub fn feed_position(&self) -> u64 {
+        self.number(1)
     }
 }
 
@@ -387,12 +478,17 @@ impl From<Table> for Key {
 }
 
 /// Declares the constructors of [`Key`]: each names its table, and the parts that follow the
-/// table's byte.
+/// table's byte. A plural name, or one that ends in `_of`, makes a prefix for scans.
 macro_rules! keys {
-    ($( $(#[$doc:meta])* $name:ident($($argument:ident: $type:ty),*) = $table:ident[$($part:expr),*]; )*) => {
+    ($(
+        $(#[$doc:meta])*
+        $name:ident($($argument:ident: $type:ty),*) = $table:ident[$($part:expr),*];
+    )*) => {
         impl Key {
             $(
                 $(#[$doc])*
+                #[doc = ""]
+                #[doc = concat!("A key or a prefix in [`Table::", stringify!($table), "`].")]
                 #[must_use]
                 pub fn $name($($argument: $type),*) -> Self {
                     Self::of(Table::$table, &[$($part),*])
@@ -409,9 +505,11 @@ keys! {
     record(kind: [u8; 8], record: [u8; 16]) = Records[&record[..1], &kind, &record];
     /// All records of a kind in one bucket.
     records_of(bucket: u8, kind: [u8; 8]) = Records[&[bucket], &kind];
-    version(record: [u8; 16], field: [u8; 8], version: u64) = Versions[&record, &field, &version.to_be_bytes()];
+    version(record: [u8; 16], field: [u8; 8], version: u64) =
+        Versions[&record, &field, &version.to_be_bytes()];
     versions_of(record: [u8; 16], field: [u8; 8]) = Versions[&record, &field];
-    long_value(record: [u8; 16], field: [u8; 8], version: u64) = LongValues[&record, &field, &version.to_be_bytes()];
+    long_value(record: [u8; 16], field: [u8; 8], version: u64) =
+        LongValues[&record, &field, &version.to_be_bytes()];
     long_values_of(record: [u8; 16], field: [u8; 8]) = LongValues[&record, &field];
     /// Superseded versions of all fields of a record, including removed fields.
     all_versions_of(record: [u8; 16]) = Versions[&record];
@@ -420,31 +518,39 @@ keys! {
     file(file: [u8; 16]) = Files[&file];
     file_part(file: [u8; 16], number: u32) = FileParts[&file, &number.to_be_bytes()];
     tombstone(record: [u8; 16]) = Tombstones[&record];
+    /// The record's last version from the time when it was about another peer.
     last_about_another(record: [u8; 16]) = Tombstones[&record, &[1]];
     brought(record: [u8; 16]) = ImportDigests[&record];
     gift(record: [u8; 16], field: [u8; 8]) = Gifts[&record, &field];
     gifts_of(record: [u8; 16]) = Gifts[&record];
+    /// The peer that gave this gift.
     giver(grant: Scoped<GrantId>) = Acceptance[grant.as_bytes()];
+    /// The digest of the value that an answer to a rights request held for this field.
     answered(record: [u8; 16], field: [u8; 8]) = Acceptance[&record, &field];
     /// The prefix of all decisions, so that they can be listed.
     decisions() = Acceptance[&[0; 16]];
+    /// Whether the person accepts what a giver gives of a kind.
     decision(giver: RelationshipId, kind: [u8; 8]) = Acceptance[&[0; 16], giver.as_bytes(), &kind];
     identity(tag: [u8; 16]) = Identities[&tag];
     import(id: ImportId) = Imports[id.as_bytes()];
     /// All imports whose ids start with these bytes.
     imports(beginning: &[u8]) = Imports[beginning];
     /// Pages sort newest first, which is the order in which they are undone.
-    import_page(id: ImportId, page: u32) = ImportPages[id.as_bytes(), &(u32::MAX - page).to_be_bytes()];
+    import_page(id: ImportId, page: u32) =
+        ImportPages[id.as_bytes(), &(u32::MAX - page).to_be_bytes()];
     import_pages_of(id: ImportId) = ImportPages[id.as_bytes()];
     about(record: [u8; 16]) = About[&record];
     /// All records about a peer.
     all_among(peer: RelationshipId) = Among[peer.as_bytes()];
+    /// All records about everybody.
     among_everybody() = Among[&[0; 16]];
     /// The records of a kind about a peer, or about everybody if `peer` is `None`.
     kind_among(peer: Option<RelationshipId>, kind: [u8; 8]) =
         Among[&peer.map_or([0; 16], |peer| *peer.as_bytes()), &kind];
+    /// One record about a peer, or about everybody if `peer` is `None`.
     among(peer: Option<RelationshipId>, kind: [u8; 8], record: [u8; 16]) =
         Among[&peer.map_or([0; 16], |peer| *peer.as_bytes()), &kind, &record];
+    /// A single row with a fixed name.
     meta(name: &str) = Meta[&[0], name.as_bytes()];
 
     // Relationships and logs.
@@ -468,41 +574,56 @@ keys! {
     entry_key(log: Scoped<LogId>, sequence: u64, part: EntryPart) =
         EntryKeys[log.as_bytes(), &sequence.to_be_bytes(), &[part as u8]];
     log_start(log: Scoped<LogId>) = LogStarts[log.as_bytes()];
-    fork_proof(log: Scoped<LogId>, sequence: u64) = ForkProofs[log.as_bytes(), &sequence.to_be_bytes()];
+    fork_proof(log: Scoped<LogId>, sequence: u64) =
+        ForkProofs[log.as_bytes(), &sequence.to_be_bytes()];
     waiting(id: RelationshipId) = Waiting[id.as_bytes()];
     vocabulary(id: RelationshipId) = Vocabularies[id.as_bytes()];
     backlog(id: RelationshipId) = Backlogs[id.as_bytes()];
-    backlog_payload(id: RelationshipId, sequence: u64) = BacklogPayloads[id.as_bytes(), &sequence.to_be_bytes()];
+    backlog_payload(id: RelationshipId, sequence: u64) =
+        BacklogPayloads[id.as_bytes(), &sequence.to_be_bytes()];
     concerns(id: RelationshipId) = Concerns[id.as_bytes()];
     budgets(id: RelationshipId) = Concerns[id.as_bytes(), &[0]];
+    /// Since when the peer says that it does not know us.
     denied(id: RelationshipId) = Concerns[id.as_bytes(), &[1]];
     sweeps(id: RelationshipId) = Concerns[id.as_bytes(), &[2]];
     recalls(id: RelationshipId) = Recalls[id.as_bytes()];
     lost_box(id: RelationshipId) = LostBoxes[id.as_bytes()];
 
     // Lending.
-    grant(relationship: RelationshipId, grant: GrantId) = Grants[relationship.as_bytes(), grant.as_bytes()];
+    grant(relationship: RelationshipId, grant: GrantId) =
+        Grants[relationship.as_bytes(), grant.as_bytes()];
     grants_of(relationship: RelationshipId) = Grants[relationship.as_bytes()];
-    ended_grant(relationship: RelationshipId, grant: GrantId) = EndedGrants[relationship.as_bytes(), grant.as_bytes()];
-    suspended(relationship: RelationshipId, grant: GrantId) = Suspended[relationship.as_bytes(), grant.as_bytes()];
+    ended_grant(relationship: RelationshipId, grant: GrantId) =
+        EndedGrants[relationship.as_bytes(), grant.as_bytes()];
+    suspended(relationship: RelationshipId, grant: GrantId) =
+        Suspended[relationship.as_bytes(), grant.as_bytes()];
     all_suspended(relationship: RelationshipId) = Suspended[relationship.as_bytes()];
     grant_id(grant: GrantId) = GrantIds[grant.as_bytes()];
     field_key(grant: Scoped<GrantId>, selector: u16, epoch: u32) =
         FieldKeys[grant.as_bytes(), &selector.to_be_bytes(), &epoch.to_be_bytes()];
-    field_keys_of(grant: Scoped<GrantId>, selector: u16) = FieldKeys[grant.as_bytes(), &selector.to_be_bytes()];
+    field_keys_of(grant: Scoped<GrantId>, selector: u16) =
+        FieldKeys[grant.as_bytes(), &selector.to_be_bytes()];
     follower(selector: [u8; 16], grant: GrantId) = Followers[&selector, grant.as_bytes()];
     followers_of(selector: [u8; 16]) = Followers[&selector];
     readable(relationship: RelationshipId, selector: [u8; 16], grant: GrantId) =
         Readable[relationship.as_bytes(), &selector, grant.as_bytes()];
-    readable_by(relationship: RelationshipId, selector: [u8; 16]) = Readable[relationship.as_bytes(), &selector];
+    readable_by(relationship: RelationshipId, selector: [u8; 16]) =
+        Readable[relationship.as_bytes(), &selector];
     /// The cell of a literal selector has no pseudonym.
     cell(grant: Scoped<GrantId>, selector: u16, record: Option<Pseudonym>) =
-        Cells[grant.as_bytes(), &selector.to_be_bytes(), &record.map_or([0; 16], |pseudonym| *pseudonym.as_bytes())];
-    cells_of(grant: Scoped<GrantId>, selector: u16) = Cells[grant.as_bytes(), &selector.to_be_bytes()];
-    due(grant: GrantId, selector: u16, record: [u8; 16]) = Due[grant.as_bytes(), &selector.to_be_bytes(), &record];
+        Cells[
+            grant.as_bytes(),
+            &selector.to_be_bytes(),
+            &record.map_or([0; 16], |pseudonym| *pseudonym.as_bytes())
+        ];
+    cells_of(grant: Scoped<GrantId>, selector: u16) =
+        Cells[grant.as_bytes(), &selector.to_be_bytes()];
+    due(grant: GrantId, selector: u16, record: [u8; 16]) =
+        Due[grant.as_bytes(), &selector.to_be_bytes(), &record];
     due_of(grant: GrantId) = Due[grant.as_bytes()];
     lent_once(grant: GrantId) = LentOnce[grant.as_bytes()];
-    once_versions(grant: GrantId, sequence: u64) = OnceVersions[grant.as_bytes(), &sequence.to_be_bytes()];
+    once_versions(grant: GrantId, sequence: u64) =
+        OnceVersions[grant.as_bytes(), &sequence.to_be_bytes()];
     once_versions_of(grant: GrantId) = OnceVersions[grant.as_bytes()];
     flight(log: LogId, sequence: u64) = Flights[log.as_bytes(), &sequence.to_be_bytes()];
     flights_of(log: LogId) = Flights[log.as_bytes()];
@@ -517,7 +638,12 @@ keys! {
         Uses[relationship.as_bytes(), grant.as_bytes(), &selector.to_be_bytes(), &reason];
     uses_of(relationship: RelationshipId) = Uses[relationship.as_bytes()];
     use_report(relationship: RelationshipId, log: LogId, sequence: u64, index: u16) =
-        UseReports[relationship.as_bytes(), log.as_bytes(), &sequence.to_be_bytes(), &index.to_be_bytes()];
+        UseReports[
+            relationship.as_bytes(),
+            log.as_bytes(),
+            &sequence.to_be_bytes(),
+            &index.to_be_bytes()
+        ];
     use_reports_of(relationship: RelationshipId) = UseReports[relationship.as_bytes()];
     use_reports_in(relationship: RelationshipId, log: LogId, sequence: u64) =
         UseReports[relationship.as_bytes(), log.as_bytes(), &sequence.to_be_bytes()];
@@ -528,22 +654,27 @@ keys! {
     postings(id: RelationshipId) = Postings[id.as_bytes()];
     pairing_boxes(id: InvitationId) = PairingBoxes[id.as_bytes()];
     arrival(id: RelationshipId) = Arrivals[id.as_bytes()];
+    /// The counter's boxes through which the relationship began.
     counter_boxes(id: RelationshipId) = Arrivals[id.as_bytes(), &[0]];
     code(id: CodeId) = Codes[id.as_bytes()];
     scanned(tag: [u8; 16]) = Scanned[&tag];
 
     // A company's feed and systems.
-    feed(position: u64, person: RelationshipId) = Feed[&[0], &position.to_be_bytes(), person.as_bytes()];
+    feed(position: u64, person: RelationshipId) =
+        Feed[&[0], &position.to_be_bytes(), person.as_bytes()];
     listed(person: RelationshipId) = Listed[person.as_bytes()];
+    /// What the customer did last. It sorts directly after their position in the feed.
     last_deed(person: RelationshipId) = Listed[person.as_bytes(), &[0]];
     activity(number: u64) = Activity[&[0], &(u64::MAX - number).to_be_bytes()];
     system(name: [u8; 16]) = Systems[&name];
     api_key(hash: [u8; 32]) = ApiKeys[&hash];
     call(id: [u8; 16]) = Calls[&id];
+    /// How many bytes the stored calls of one API key take.
     calls_taken(key: [u8; 16]) = Calls[&key, &[0]];
     call_end(at: Timestamp, id: [u8; 16]) = CallEnds[&[0], &at.as_millis().to_be_bytes(), &id];
     held_purges_of(person: RelationshipId) = HeldPurges[person.as_bytes()];
-    system_parts_of(person: RelationshipId, request: [u8; 16]) = SystemParts[person.as_bytes(), &request];
+    system_parts_of(person: RelationshipId, request: [u8; 16]) =
+        SystemParts[person.as_bytes(), &request];
     /// Page 0 says which pages there are.
     system_part(person: RelationshipId, request: [u8; 16], system: [u8; 16], page: u32) =
         SystemParts[person.as_bytes(), &request, &system, &page.to_be_bytes()];
@@ -553,11 +684,17 @@ keys! {
     unpublished(rank: u8, item: [u8; 16]) = Unpublished[&[0, rank], &item];
 
     // Messages.
-    message(peer: RelationshipId, number: u64) = Messages[peer.as_bytes(), &(u64::MAX - number).to_be_bytes()];
+    message(peer: RelationshipId, number: u64) =
+        Messages[peer.as_bytes(), &(u64::MAX - number).to_be_bytes()];
     messages_of(peer: RelationshipId) = Messages[peer.as_bytes()];
     thread(peer: RelationshipId) = Threads[peer.as_bytes()];
-    thread_place(awaits_answer: bool, place: u64, peer: RelationshipId) =
-        ThreadPlaces[&[0, u8::from(!awaits_answer)], &(u64::MAX - place).to_be_bytes(), peer.as_bytes()];
+    /// Threads that await an answer sort first, and within each group the newest.
+    thread_place(awaits_answer: bool, position: u64, peer: RelationshipId) =
+        ThreadPlaces[
+            &[0, u8::from(!awaits_answer)],
+            &(u64::MAX - position).to_be_bytes(),
+            peer.as_bytes()
+        ];
     awaiting_threads() = ThreadPlaces[&[0, 0]];
 
     // Employees.
@@ -567,7 +704,8 @@ keys! {
 
     // Downloads.
     download(id: DownloadId) = Downloads[id.as_bytes()];
-    download_person(id: DownloadId, person: RelationshipId) = Downloads[id.as_bytes(), &[0], person.as_bytes()];
+    download_person(id: DownloadId, person: RelationshipId) =
+        Downloads[id.as_bytes(), &[0], person.as_bytes()];
     download_due(id: DownloadId, at: Timestamp, person: RelationshipId) =
         Downloads[id.as_bytes(), &[1], &at.as_millis().to_be_bytes(), person.as_bytes()];
     download_dues(id: DownloadId) = Downloads[id.as_bytes(), &[1]];
@@ -576,7 +714,7 @@ keys! {
         Downloaded[holder.as_bytes(), &[1], grant.as_bytes(), &selector.to_be_bytes()];
 }
 
-/// The parts of an entry, as they are kept.
+/// The parts of an entry, each of which is stored in a row of its own.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EntryPart {
     /// Header and signature.

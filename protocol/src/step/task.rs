@@ -3,7 +3,7 @@
 //! The engine runs a task as one step and answers after the commit. If the task appended entries,
 //! the engine sends them and reports who has received them. Every task is a
 //! [`crate::step::command::Command`]. Commands that need the engine's memory, such as sessions or
-//! pairings, stand in the table of [`crate::step::command`] instead.
+//! pairings, are declared in [`crate::step::command`] instead.
 
 use std::{any::Any, fmt::Debug};
 
@@ -14,6 +14,7 @@ use crate::step::{
 
 /// A command that runs in one transaction. A refused task writes nothing.
 pub trait Task: Debug + Send + Sync + 'static {
+    /// What it returns if it is not refused.
     type Output: Output;
 
     /// Whether it may write on a full disk, because revoking depends on it.
@@ -21,16 +22,22 @@ pub trait Task: Debug + Send + Sync + 'static {
     /// Whether its answer waits for the peers that it wrote to.
     const AWAITS_DELIVERY: bool = true;
 
+    /// Does the work.
+    ///
+    /// # Errors
+    /// A refusal, or a failure of the store. Nothing is written then.
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output>;
 }
 
 /// What is written together with a command's change, and not at all if the command changes nothing.
 pub trait Rider: Debug + Send + Sync {
+    /// Adds its rows to the command's step.
     fn write(&self, tx: &mut Tx<'_>) -> StepResult<()>;
 }
 
 /// A type-erased [`Task`].
 pub trait AnyTask: Any + Debug + Send + Sync {
+    /// Calls [`Task::run`], and boxes its output.
     fn run_boxed(self: Box<Self>, tx: &mut Tx<'_>) -> StepResult<AnyOutput>;
 
     /// See [`Task::MAY_USE_RESERVE`].

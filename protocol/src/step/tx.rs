@@ -113,14 +113,14 @@ pub enum Note {
     Rekeyed(RelationshipId),
     /// A pause has reached its end sooner than planned.
     PauseDue,
-    /// What we tell peers about ourselves has changed.
+    /// The profile that we announce to peers has changed.
     ProfileChanged,
     /// A market of ours was added, changed or removed.
     MarketsChanged,
     /// The relationship or a grant of ours has ended, and the peer is to be dialled until it has
     /// our entries.
     Ended(RelationshipId),
-    /// The recall for this peer has changed, or the ways that it can take.
+    /// The recall for this peer has changed, or the routes that it can take.
     Recall(RelationshipId),
     /// This peer has ended the pause that followed our restore.
     Believed(RelationshipId),
@@ -133,14 +133,17 @@ pub enum Note {
     /// The peer answered a live read. The value has no path yet, and a forged one counts only if a
     /// read waits for it.
     Served {
+        /// The lender.
         peer: RelationshipId,
+        /// Its answer.
         body: Served,
+        /// The opened value, if the answer has one.
         value: Option<Box<StepResult<FieldView>>>,
     },
 }
 
-/// A change that a step makes to our own records. The keys of its writes are blinded, so they
-/// cannot tell it.
+/// A change that a step makes to our own records. The keys of its writes are blinded, so they don't
+/// show it.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum RecordChange {
     /// This record was written or removed, or its given values began to count as our own.
@@ -163,20 +166,21 @@ pub struct Tx<'a> {
     erased: Vec<RelationshipId>,
     started_job: bool,
     notes: Vec<Note>,
-    /// Fields of ours that a peer's entry changed. Their followers are told at the end of the step.
+    /// Fields of ours that a peer's entry changed. Their followers are notified at the end of the
+    /// step.
     pub(crate) received: Vec<Written>,
-    /// What a task removed of our records. The engine tells their followers and shreds the old
+    /// What a task removed of our records. The engine notifies their followers and shreds the old
     /// bytes.
     pub(crate) removed: Vec<Gone>,
     /// The grants for which a task made something due. The engine sends it.
     pub(crate) marked: BTreeSet<(RelationshipId, GrantId)>,
     /// What it changed of our records, for the search index.
     pub(crate) changed: Vec<RecordChange>,
-    /// The names of the company's shared items that it changed, and of those that it took from
-    /// another shard.
+    /// The names of the company's shared items that it changed.
     pub(crate) shared: Vec<String>,
+    /// The names of the shared items that it took from another shard.
     pub(crate) adopted: Vec<String>,
-    /// Where its caller learns the first of these.
+    /// Where its caller learns which shared items it changed.
     pub(crate) changed_names: Option<Arc<OnceLock<Vec<String>>>>,
     /// Who gave its command, and what they did.
     pub(crate) audit: Noted,
@@ -261,16 +265,19 @@ impl<'a> Tx<'a> {
         part: impl FnOnce(&mut Self) -> StepResult<T>,
     ) -> StepResult<T> {
         let batch = self.batch.clone();
-        let effects = self.effects.len();
-        let notes = self.notes.len();
+        let effect_count = self.effects.len();
+        let note_count = self.notes.len();
         let packs = self.packs.clone();
-        part(self).inspect_err(|_| {
+
+        let result = part(self);
+        if result.is_err() {
             self.packs = packs;
             self.batch = batch;
-            self.effects.truncate(effects);
-            self.notes.truncate(notes);
+            self.effects.truncate(effect_count);
+            self.notes.truncate(note_count);
             self.wrote = InClear::default();
-        })
+        }
+        result
     }
 
     /// Takes the relationships that have something new to send since the last call.
@@ -304,14 +311,23 @@ impl<'a> Tx<'a> {
         self.started_job
     }
 
-    /// The number of keys and the approximate number of bytes written so far. A packed row counts
-    /// without its pack.
+    /// The number of keys and the approximate number of bytes written so far, for checking whether
+    /// a part of the step wrote anything.
     #[must_use]
     pub fn written(&self) -> (usize, usize) {
-        (
-            self.batch.len() + self.packs.written.0,
-            self.batch.size_bytes() + self.packs.written.1,
-        )
+        (self.written_key_count(), self.written_bytes())
+    }
+
+    /// The number of keys written so far. A packed row counts without its pack.
+    #[must_use]
+    pub fn written_key_count(&self) -> usize {
+        self.batch.len() + self.packs.written_rows
+    }
+
+    /// The approximate number of bytes written so far.
+    #[must_use]
+    pub fn written_bytes(&self) -> usize {
+        self.batch.size_bytes() + self.packs.written_bytes
     }
 
     /// The bytes by which single reads and writes of this step exceeded [`LIGHT_ROWS_BYTES`]. A
@@ -322,8 +338,9 @@ impl<'a> Tx<'a> {
     }
 
     fn weigh(&self, bytes: usize) {
+        let excess = bytes.saturating_sub(LIGHT_ROWS_BYTES);
         self.heavy_bytes
-            .update(|heavy| heavy.saturating_add(bytes.saturating_sub(LIGHT_ROWS_BYTES)));
+            .update(|heavy| heavy.saturating_add(excess));
     }
 
     /// The wall clock.
@@ -359,8 +376,8 @@ impl<'a> Tx<'a> {
     }
 
     /// Notifies watchers after the commit.
-    pub fn happened(&mut self, happening: WatchEvent) {
-        self.effect(Effect::Happened(happening));
+    pub fn happened(&mut self, event: WatchEvent) {
+        self.effect(Effect::Happened(event));
     }
 
     /// Notes that a pending relationship was erased, so that the engine drops it from memory.
@@ -383,21 +400,22 @@ impl<'a> Tx<'a> {
     /// # Errors
     /// [`StoreFault`], also if the row does not open.
     pub fn get<T: Coded>(&self, key: &Key) -> StoreResult<Option<T>> {
-        let plain = self.opened(key)?.inspect(|plain| self.weigh(plain.len()));
-        plain
-            .map(|plain| decode(key.as_bytes(), &plain))
-            .transpose()
+        let Some(plain) = self.opened(key)? else {
+            return Ok(None);
+        };
+        self.weigh(plain.len());
+        decode(key.as_bytes(), &plain).map(Some)
     }
 
+    /// A row's plaintext, including this step's writes.
     fn opened(&self, key: &Key) -> StoreResult<Option<Plain>> {
         match self.batch.written(key.as_bytes()) {
             None => self.opened_before(key),
             Some(None) => Ok(None),
-            Some(Some(stored)) => self
-                .wrote
-                .read(key)
-                .map_or_else(|| self.open(key, stored), Ok)
-                .map(Some),
+            Some(Some(stored)) => match self.wrote.read(key) {
+                Some(cached) => Ok(Some(cached)),
+                None => self.open(key, stored).map(Some),
+            },
         }
     }
 
@@ -411,6 +429,7 @@ impl<'a> Tx<'a> {
             .transpose()
     }
 
+    /// A row's plaintext as it was before this step.
     fn opened_before(&self, key: &Key) -> StoreResult<Option<Plain>> {
         if let Some(plain) = self.stood.read(key) {
             return Ok(Some(plain));
@@ -418,12 +437,13 @@ impl<'a> Tx<'a> {
         let Some(stored) = self.view.get(key.as_bytes())? else {
             return Ok(None);
         };
+
         let plain = self.open(key, &stored)?;
         self.stood.keep(key, Rc::clone(&plain));
         Ok(Some(plain))
     }
 
-    /// Whether this step changed what a sealed row says. Resealing does not.
+    /// Whether this step changed a sealed row's plaintext. Resealing does not.
     pub(crate) fn is_changed(&self, key: &Key) -> StoreResult<bool> {
         Ok(self.opened(key)? != self.opened_before(key)?)
     }
@@ -474,7 +494,9 @@ impl<'a> Tx<'a> {
 
     /// Removes all rows under a prefix.
     pub(crate) fn delete_all(&mut self, prefix: &Key) -> StoreResult<()> {
-        self.keys(prefix)?.iter().for_each(|key| self.delete(key));
+        for key in self.keys(prefix)? {
+            self.delete(&key);
+        }
         Ok(())
     }
 
@@ -586,8 +608,9 @@ impl<'a> Tx<'a> {
         )
     }
 
-    fn tag(&self, what: &[u8], of: &str) -> [u8; 16] {
-        hmac16(self.vault.index_key(), &[what, &[0], of.as_bytes()])
+    /// Blinds a text with the vault's index key. `label` keeps the tags of different uses apart.
+    fn tag(&self, label: &[u8], text: &str) -> [u8; 16] {
+        hmac16(self.vault.index_key(), &[label, &[0], text.as_bytes()])
     }
 }
 

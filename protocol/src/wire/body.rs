@@ -1,8 +1,8 @@
 //! Bodies and payloads of log entries (`docs/PROTOCOL.md` §9.3).
 //!
-//! A body is kept, and a payload is dropped once it has arrived. Values and field keys are only in
-//! payloads. On the wire a body is `{kind, time, acknowledgement, bytes}`. The bytes are decoded by
-//! kind, so that an unknown kind can be kept and shown.
+//! A body is retained, and a payload is dropped once it has arrived. Values and field keys are only
+//! in payloads. On the wire a body is `{kind, time, acknowledgement, bytes}`. The bytes are decoded
+//! by kind, so that an unknown kind can be stored and shown.
 
 use allod_crypto::{
     Aad,
@@ -32,17 +32,24 @@ use crate::{
 /// later.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Acknowledged {
+    /// The other side's log.
     pub log: LogId,
+    /// The sequence of its newest verified entry.
     pub sequence: u64,
+    /// The hash of that entry's header.
     pub hash: Hash,
 }
 
-/// The kept part of an entry.
+/// The part of an entry that is retained, with its content still encoded.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WireBody {
+    /// The number of the entry's kind.
     pub kind: u16,
+    /// When it was written, by the writer's clock.
     pub at: Timestamp,
+    /// How far the writer had verified our log.
     pub acknowledged: Acknowledged,
+    /// The version, the fields and the extras, which are decoded by kind.
     #[serde(with = "serde_bytes")]
     pub bytes: Vec<u8>,
 }
@@ -55,9 +62,11 @@ impl WireBody {
     /// The body, if it is a readable one of this kind.
     #[must_use]
     pub fn read<T: EntryKind>(&self) -> Option<T> {
-        (self.kind == T::KIND)
-            .then(|| T::read(&self.bytes).ok())?
-            .map(|(body, _)| body)
+        if self.kind != T::KIND {
+            return None;
+        }
+        let (body, _extras) = T::read(&self.bytes).ok()?;
+        Some(body)
     }
 }
 
@@ -76,7 +85,9 @@ impl WireBody {
 )]
 #[strum(serialize_all = "snake_case")]
 pub enum NodeKind {
+    /// A person.
     Person,
+    /// A company.
     Vendor,
     /// A person's own assistant, which borrows as a company does.
     Agent,
@@ -150,7 +161,9 @@ impl Mode {
 /// What a node announces about itself.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Profile {
+    /// The name that the node gives itself.
     pub name: String,
+    /// Who runs it.
     pub kind: NodeKind,
     /// Multiaddrs at which it can be dialled, or none.
     pub addresses: Vec<String>,
@@ -161,47 +174,67 @@ pub struct Profile {
 /// The first entry of a log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Paired {
+    /// The writer's profile at the time of pairing.
     pub profile: Profile,
 }
 
 /// A request for fields.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Asked {
+    /// The id of the ask.
     pub ask: AskId,
+    /// The fields that the asker needs.
     pub required: Vec<Selector>,
+    /// The fields that it would also like.
     pub optional: Vec<Selector>,
+    /// What it wants them for.
     pub purpose: Purpose,
+    /// Why it asks, in its own words.
     pub reason: String,
+    /// What the lender gets in return, in the asker's words.
     pub benefit: String,
+    /// When the grant is to end, if ever.
     pub until: Option<Timestamp>,
+    /// The mode of the grant that it asks for.
     pub mode: Mode,
 }
 
 /// How an ask ended without a grant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum AskEnd {
+    /// The side that was asked said no.
     Declined,
+    /// The asker withdrew it.
     Withdrawn,
 }
 
 /// The end of an ask without a grant.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Answered {
+    /// The ask that ends.
     pub ask: AskId,
+    /// How it ends.
     pub end: AskEnd,
+    /// Why, in the writer's words. It may be empty.
     pub reason: String,
 }
 
 /// A grant of fields.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Granted {
+    /// The id of the grant.
     pub grant: GrantId,
     /// The ask that it answers.
     pub ask: Option<AskId>,
+    /// What is lent. Other entries refer to a selector by its index here.
     pub selectors: Vec<Selector>,
+    /// What it may be used for.
     pub purpose: Purpose,
+    /// How the values are passed on.
     pub mode: Mode,
+    /// When the grant starts.
     pub not_before: Timestamp,
+    /// When it ends, if ever.
     pub not_after: Option<Timestamp>,
     /// For how many milliseconds after a head it may be read. `None` if it needs no head or allows
     /// no copy.
@@ -215,6 +248,7 @@ pub struct Granted {
 /// Which keys a payload brings.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct KeysChanged {
+    /// The grant that the keys belong to.
     pub grant: GrantId,
     /// (selector, epoch) of each key in the payload, in its order.
     pub keys: Vec<(u16, u32)>,
@@ -229,6 +263,7 @@ pub struct CellRef {
     pub record: Option<Pseudonym>,
     /// Which of the selector's keys seals it.
     pub epoch: u32,
+    /// The version of the field's value.
     pub version: u64,
     /// The field was removed: there is no cell in the payload.
     pub gone: bool,
@@ -237,14 +272,18 @@ pub struct CellRef {
 /// Cells of one grant.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Cells {
+    /// The grant that covers the cells.
     pub grant: GrantId,
+    /// Describes the cells in the payload, and the removed fields.
     pub cells: Vec<CellRef>,
 }
 
-/// Selectors that are taken back.
+/// The revocation of some selectors of a grant.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Revoked {
+    /// The grant.
     pub grant: GrantId,
+    /// The indexes of its revoked selectors.
     pub selectors: Vec<u16>,
 }
 
@@ -252,16 +291,29 @@ pub struct Revoked {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Purged {
     /// Keys and cells of these selectors.
-    Selectors { grant: GrantId, selectors: Vec<u16> },
+    Selectors {
+        /// The grant.
+        grant: GrantId,
+        /// The indexes of the selectors.
+        selectors: Vec<u16>,
+    },
     /// Cells of removed fields, up to these versions.
-    Cells { grant: GrantId, cells: Vec<CellRef> },
+    Cells {
+        /// The grant.
+        grant: GrantId,
+        /// The cells that were deleted.
+        cells: Vec<CellRef>,
+    },
 }
 
 /// A request for a live read.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Read {
+    /// The grant that allows the read.
     pub grant: GrantId,
+    /// The index in the grant's selectors.
     pub selector: u16,
+    /// The record's pseudonym under a column selector, and `None` under a single field.
     pub record: Option<Pseudonym>,
     /// Sixteen random bytes that the answer repeats.
     pub nonce: [u8; 16],
@@ -271,39 +323,57 @@ pub struct Read {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ServedOutcome {
     /// The payload holds the one-time key and the cell of this version.
-    Value { version: u64 },
+    Value {
+        /// The version of the field's value.
+        version: u64,
+    },
     /// The field has no value.
     Nothing,
     /// The grant does not allow it.
     Refused,
-    /// The rate limit is exceeded. `refused` counts the reads refused since the last such answer.
-    TooMany { refused: u32 },
+    /// The rate limit is exceeded.
+    TooMany {
+        /// How many reads were refused since the last such answer.
+        refused: u32,
+    },
 }
 
 /// The answer to a live read. Its payload holds the cell under a one-time key.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Served {
+    /// The grant that the request named.
     pub grant: GrantId,
+    /// The selector that the request named.
     pub selector: u16,
+    /// The record that the request named.
     pub record: Option<Pseudonym>,
+    /// The request's nonce.
     pub nonce: [u8; 16],
+    /// Whether there is a value, or why not.
     pub outcome: ServedOutcome,
 }
 
 /// One line of a use report.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct UseLine {
+    /// The grant under which values were used.
     pub grant: GrantId,
+    /// The index in the grant's selectors.
     pub selector: u16,
+    /// What they were used for.
     pub purpose: Purpose,
+    /// How often they were used.
     pub count: u64,
+    /// The time of the first use.
     pub from: Timestamp,
+    /// The time of the last use.
     pub to: Timestamp,
 }
 
-/// How often values were used.
+/// A use report, which says how often values were used.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Used {
+    /// The uses, by grant, selector and purpose.
     pub lines: Vec<UseLine>,
 }
 
@@ -311,29 +381,38 @@ pub struct Used {
 /// and finishes it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Rekey {
+    /// The generation whose keys are being agreed.
     pub generation: u32,
+    /// This step and its key material.
     pub step: RekeyStep,
 }
 
+/// The four steps of a key rotation, in their order.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum RekeyStep {
     /// The inviter's fresh X-Wing public key, and its route in the new generation.
     Start {
+        /// The X-Wing public key.
         #[serde(with = "serde_bytes")]
         public: Vec<u8>,
+        /// The inviter's route.
         route: RouteId,
     },
     /// A secret encapsulated to that key, and the scanner's own public key and route.
     Reply {
+        /// The X-Wing ciphertext for the inviter.
         #[serde(with = "serde_bytes")]
         ciphertext: Vec<u8>,
+        /// The scanner's fresh X-Wing public key.
         #[serde(with = "serde_bytes")]
         public: Vec<u8>,
+        /// The scanner's route in the new generation.
         route: RouteId,
     },
     /// A secret encapsulated to the scanner's key. The inviter's later entries take their keys from
     /// the new chain.
     Finish {
+        /// The X-Wing ciphertext for the scanner.
         #[serde(with = "serde_bytes")]
         ciphertext: Vec<u8>,
     },
@@ -348,19 +427,23 @@ pub struct Closed {}
 /// Field keys, as a payload. The body names the selector and epoch of each.
 #[derive(Serialize, Deserialize)]
 pub struct KeysPayload {
+    /// The keys, in the order of [`KeysChanged::keys`].
     pub keys: Vec<[u8; 32]>,
 }
 
 /// Sealed cells, as a payload, in the order of the body's cells that are not gone.
 #[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CellsPayload {
+    /// Each is a sealed [`CellContent`].
     pub cells: Vec<serde_bytes::ByteBuf>,
 }
 
 /// One cell under a key that serves this answer only.
 #[derive(Serialize, Deserialize)]
 pub struct ServedPayload {
+    /// The one-time key.
     pub key: [u8; 32],
+    /// The sealed [`CellContent`].
     #[serde(with = "serde_bytes")]
     pub cell: Vec<u8>,
 }
@@ -371,6 +454,7 @@ pub struct CellContent {
     /// The start of the UTC day on which the owner wrote it, or the time of lending if that is
     /// later, in seconds since 1970.
     pub at_s: u64,
+    /// The field's value.
     pub value: Value,
 }
 
@@ -387,16 +471,17 @@ impl Coded for CellContent {
     const MAX_BYTES: usize = ENTRY_MAX_BYTES;
 }
 
-fn fits(text: &str, most_bytes: usize) -> bool {
-    text.len() <= most_bytes
+fn fits(text: &str, max_bytes: usize) -> bool {
+    text.len() <= max_bytes
 }
 
+/// Whether there are at most [`SELECTORS_MAX`] selectors, and none is repeated.
 fn is_selection(selectors: &[Selector]) -> bool {
     selectors.len() <= SELECTORS_MAX
         && selectors
             .iter()
             .enumerate()
-            .all(|(i, one)| !selectors[..i].contains(one))
+            .all(|(index, selector)| !selectors[..index].contains(selector))
 }
 
 impl WithinLimits for Profile {
@@ -539,22 +624,28 @@ pub struct CellPlace<'a> {
     pub relationship: &'a Hash,
     /// The lender's log.
     pub log: LogId,
+    /// The grant under which the cell is sent.
     pub grant: GrantId,
+    /// The selector that covers it.
     pub selector: &'a Selector,
+    /// The record's pseudonym under a column selector, and `None` under a single field.
     pub record: Option<Pseudonym>,
+    /// Which of the selector's keys seals it.
     pub epoch: u32,
+    /// The version of the field's value.
     pub version: u64,
+    /// The hash of the agreement that the grant is made under.
     pub agreement: &'a Hash,
 }
 
 impl CellPlace<'_> {
-    /// The AAD of a cell in this place.
+    /// The AAD of a cell in this context.
     #[must_use]
     pub fn aad(&self) -> Vec<u8> {
         self.aad_of(&self.selector.pieces().map(str::as_bytes))
     }
 
-    /// The same, from the selector's text in one or more pieces.
+    /// Like [`Self::aad`], from the selector's text in one or more pieces.
     pub(crate) fn aad_of(&self, selector: &[&[u8]]) -> Vec<u8> {
         #[cfg(test)]
         assert_eq!(
@@ -597,12 +688,14 @@ pub fn entry_aad(
 /// The holder wants nothing more under this grant.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GaveBack {
+    /// The grant that is given back.
     pub grant: GrantId,
 }
 
 /// The grant's time is over by its lender's clock, and nothing more comes under it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Expired {
+    /// The grant that has expired.
     pub grant: GrantId,
 }
 

@@ -1,9 +1,9 @@
 //! The sealed and signed answer to `Fetch`, by which a counter code yields an invitation
 //! (`docs/PROTOCOL.md` §6.4).
 //!
-//! The scanner's fresh key is the nonce. So whoever stands in between can neither read the
-//! invitation, nor pass off one that he fetched himself. He can only forward everything, and the
-//! scanner then pairs with the company itself.
+//! The scanner's fresh key is the nonce. So a man in the middle can neither read the invitation,
+//! nor pass off one that he fetched himself. He can only forward everything, and the scanner then
+//! pairs with the company itself.
 
 use allod_crypto::{
     Aad, CryptoRng, Domain, Invitation, Padding, SecretKey, SigningIdentity, XWingSecret, open,
@@ -17,7 +17,9 @@ const WITHDRAWN: &str = "allod/code/withdrawn/1";
 
 /// One `Fetch`: the name of the code, and the scanner's fresh key.
 pub struct Fetch<'a> {
+    /// The name of the counter code.
     pub code: [u8; 16],
+    /// The scanner's fresh X-Wing public key.
     pub receiver: &'a [u8],
 }
 
@@ -30,9 +32,9 @@ impl Fetch<'_> {
         rng: &mut dyn CryptoRng,
     ) -> Option<PairAnswer> {
         let (ciphertext, shared) = xwing::encapsulate(self.receiver.try_into().ok()?, rng).ok()?;
-        let (sealing, aad) = self.sealing(&shared);
+        let (sealing_key, aad) = self.sealing(&shared);
         let sealed = seal(
-            &sealing,
+            &sealing_key,
             Domain::PairingMessage,
             &aad,
             &invitation.to_bytes(),
@@ -74,6 +76,26 @@ impl Fetch<'_> {
             Aad::new(b"code-invitation").id(&self.code).finish(),
         )
     }
+
+    /// Opens the invitation that [`Self::issue`] sealed to the public key of `secret`.
+    fn open_invitation(
+        &self,
+        secret: XWingSecret,
+        ciphertext: &[u8],
+        sealed: &[u8],
+    ) -> Option<Invitation> {
+        let shared = secret.decapsulate(ciphertext.try_into().ok()?).ok()?;
+        let (sealing_key, aad) = self.sealing(&shared);
+        let bytes = open(
+            &sealing_key,
+            Domain::PairingMessage,
+            &aad,
+            sealed,
+            Padding::None,
+        )
+        .ok()?;
+        Invitation::from_bytes(&bytes).ok()
+    }
 }
 
 /// Reads the answer to the `Fetch` of this code, whose receiver was the public key of `secret`.
@@ -97,29 +119,14 @@ pub fn fetched(
             .is_ok_and(|signature| code.key().verify(domain, &signed, signature).is_ok())
     };
 
-    let invitation = |ciphertext: &[u8], sealed: &[u8]| {
-        let (sealing, aad) = fetch.sealing(&secret.decapsulate(ciphertext.try_into().ok()?).ok()?);
-        Invitation::from_bytes(
-            &open(
-                &sealing,
-                Domain::PairingMessage,
-                &aad,
-                sealed,
-                Padding::None,
-            )
-            .ok()?,
-        )
-        .ok()
-    };
-
     match answer {
         PairAnswer::Issued {
             ciphertext,
             sealed,
             signature,
-        } if is_signed(ISSUED, fetch.signed(ciphertext, sealed), signature) => {
-            invitation(ciphertext, sealed).ok_or(Refusal::CodeNotProved {})
-        }
+        } if is_signed(ISSUED, fetch.signed(ciphertext, sealed), signature) => fetch
+            .open_invitation(secret, ciphertext, sealed)
+            .ok_or(Refusal::CodeNotProved {}),
         PairAnswer::Withdrawn { signature }
             if is_signed(WITHDRAWN, fetch.signed(&[], &[]), signature) =>
         {

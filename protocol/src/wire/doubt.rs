@@ -13,7 +13,10 @@ pub enum Doubt {
     /// A second node claimed to be the reader, and was refused.
     Rival,
     /// The reader was restored, and gets no values for now.
-    Paused { until: Timestamp },
+    Paused {
+        /// When the pause ends.
+        until: Timestamp,
+    },
     /// Two nodes claim to be the reader, and the writer has frozen the relationship.
     Contested,
 }

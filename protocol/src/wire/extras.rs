@@ -51,23 +51,28 @@ pub trait Extra: WithinLimits {
     const NUMBER: u16;
 }
 
+/// Gives each extra its number, and lists the kinds of entry that may carry it.
 macro_rules! extras {
     ($( $(#[$only:meta])* $number:literal => $extra:ty, on $kinds:expr; )*) => {
         $( $(#[$only])* impl Extra for $extra { const NUMBER: u16 = $number; } )*
 
-        /// Whether the bytes are a valid extra of this number; none if this program knows no such
+        /// Whether the bytes are a valid extra of this number. `None` if this program knows no such
         /// extra on this kind.
         fn is_valid(kind: u16, number: u16, bytes: &[u8]) -> Option<bool> {
             match number {
-                $( $(#[$only])* $number if $kinds.contains(&kind) => Some(parse::<$extra>(bytes).is_some()), )*
+                $(
+                    $(#[$only])*
+                    $number if $kinds.contains(&kind) => Some(parse::<$extra>(bytes).is_some()),
+                )*
                 _ => None,
             }
         }
 
         /// The even extras that this program reads on a kind.
         pub(crate) fn even_numbers(kind: u16) -> Vec<u16> {
+            let is_known = |number: u16| is_valid(kind, number, &[]).is_some();
             let all = [$( $(#[$only])* $number, )*].into_iter();
-            all.filter(|number| is_even(*number) && is_valid(kind, *number, &[]).is_some()).collect()
+            all.filter(|number| is_even(*number) && is_known(*number)).collect()
         }
     };
 }
@@ -105,7 +110,10 @@ impl Extras {
     /// A list of this extra alone, or an empty one.
     #[must_use]
     pub fn of<T: Extra>(extra: Option<&T>) -> Self {
-        extra.map_or_else(Self::default, |extra| Self::default().with(extra))
+        match extra {
+            Some(extra) => Self::default().with(extra),
+            None => Self::default(),
+        }
     }
 
     /// Adds an extra.
@@ -120,7 +128,10 @@ impl Extras {
     /// Adds an extra, if there is one.
     #[must_use]
     pub fn with_some<T: Extra>(self, extra: Option<T>) -> Self {
-        extra.iter().fold(self, Self::with)
+        match extra {
+            Some(extra) => self.with(&extra),
+            None => self,
+        }
     }
 
     /// Reads what follows the parts of a body of this kind.
@@ -128,12 +139,11 @@ impl Extras {
         let mut extras = Self::default();
         while !bytes.is_empty() {
             let (number, content): (u16, ByteBuf) = codec::take(&mut bytes)?;
-            if extras.0.len() == EXTRAS_MAX
-                || extras
-                    .0
-                    .last_key_value()
-                    .is_some_and(|(last, _)| *last >= number)
-            {
+            let is_ascending = extras
+                .0
+                .last_key_value()
+                .is_none_or(|(last, _)| *last < number);
+            if extras.0.len() == EXTRAS_MAX || !is_ascending {
                 return Err(DecodeError::Malformed);
             }
             extras.0.insert(number, content);
@@ -162,12 +172,13 @@ impl Extras {
     /// The bytes of a body, followed by these extras.
     #[must_use]
     pub fn behind(&self, mut body: Vec<u8>) -> Vec<u8> {
-        self.0
-            .iter()
-            .for_each(|extra| codec::append(&extra, &mut body));
+        for extra in &self.0 {
+            codec::append(&extra, &mut body);
+        }
         body
     }
 
+    /// Whether each extra that this program knows on this kind is valid.
     pub(crate) fn are_within_limits(&self, kind: u16) -> bool {
         self.0
             .iter()
@@ -185,9 +196,8 @@ fn is_even(number: u16) -> bool {
 }
 
 fn parse<T: WithinLimits>(mut bytes: &[u8]) -> Option<T> {
-    codec::take::<T>(&mut bytes)
-        .ok()
-        .filter(|extra| bytes.is_empty() && extra.is_within_limits())
+    let extra: T = codec::take(&mut bytes).ok()?;
+    (bytes.is_empty() && extra.is_within_limits()).then_some(extra)
 }
 
 /// The kinds that a node reads (`docs/PROTOCOL.md` §9.8). It is an extra on a log's first entry,
@@ -201,6 +211,7 @@ pub struct Speaks {
 /// One kind that a node reads.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Spoken {
+    /// The number of the kind.
     pub kind: u16,
     /// It reads this version and all lower ones.
     pub version: u16,
@@ -211,11 +222,13 @@ pub struct Spoken {
 impl WithinLimits for Speaks {
     fn is_within_limits(&self) -> bool {
         self.kinds.len() <= SPOKEN_KINDS_MAX
-            && self.kinds.is_sorted_by(|one, next| one.kind < next.kind)
+            && self
+                .kinds
+                .is_sorted_by(|previous, next| previous.kind < next.kind)
             && self
                 .kinds
                 .iter()
-                .all(|spoken| spoken.extras.len() <= EXTRAS_MAX)
+                .all(|supported| supported.extras.len() <= EXTRAS_MAX)
     }
 }
 
@@ -223,9 +236,13 @@ impl WithinLimits for Speaks {
 /// domain's own file names the key.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DomainProof {
+    /// The domain name, in lower case.
     pub domain: String,
+    /// The domain's Ed25519 public key.
     pub key: [u8; 32],
+    /// When the proof expires.
     pub until: Timestamp,
+    /// The key's signature of [`Self::statement`].
     #[serde(with = "serde_bytes")]
     pub signature: Vec<u8>,
 }
@@ -249,12 +266,26 @@ impl DomainProof {
     /// Whether it was signed for this side of this relationship.
     #[must_use]
     pub(crate) fn is_for(&self, tag: &Hash, role: Role) -> bool {
-        self.signature.as_slice().try_into().is_ok_and(|signature| {
-            VerifyKey::from_bytes(self.key)
-                .verify(Self::SIGNED_AS, &self.statement(tag, role), signature)
-                .is_ok()
-        })
+        let key = VerifyKey::from_bytes(self.key);
+        is_valid_signature(
+            &key,
+            Self::SIGNED_AS,
+            &self.statement(tag, role),
+            &self.signature,
+        )
     }
+}
+
+/// Verifies a signature whose length is not checked yet.
+fn is_valid_signature(
+    key: &VerifyKey,
+    domain: &'static str,
+    statement: &[u8],
+    signature: &[u8],
+) -> bool {
+    signature
+        .try_into()
+        .is_ok_and(|signature| key.verify(domain, statement, signature).is_ok())
 }
 
 impl WithinLimits for DomainProof {
@@ -267,7 +298,9 @@ impl WithinLimits for DomainProof {
 /// names the key.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RestoreProof {
+    /// The restore's Ed25519 public key.
     pub key: [u8; 32],
+    /// The key's signature of [`Self::statement`].
     #[serde(with = "serde_bytes")]
     pub signature: Vec<u8>,
 }
@@ -302,15 +335,9 @@ impl RestoreProof {
     /// Whether it was signed for this offer of this side of this relationship.
     #[must_use]
     pub(crate) fn is_for(&self, tag: &Hash, role: Role, offer: &Offer) -> bool {
-        self.signature.as_slice().try_into().is_ok_and(|signature| {
-            VerifyKey::from_bytes(self.key)
-                .verify(
-                    Self::SIGNED_AS,
-                    &Self::statement(tag, role, offer),
-                    signature,
-                )
-                .is_ok()
-        })
+        let key = VerifyKey::from_bytes(self.key);
+        let statement = Self::statement(tag, role, offer);
+        is_valid_signature(&key, Self::SIGNED_AS, &statement, &self.signature)
     }
 }
 
@@ -342,20 +369,18 @@ impl LiveProof {
     /// Signs as one side of a relationship. `logs` are the writer's new log and the reader's.
     #[must_use]
     pub fn new(live: &SigningIdentity, tag: &Hash, role: Role, logs: [LogId; 2]) -> Self {
-        Self(
-            live.sign(Self::SIGNED_AS, &Self::statement(tag, role, logs))
-                .to_vec(),
-        )
+        let statement = Self::statement(tag, role, logs);
+        Self(live.sign(Self::SIGNED_AS, &statement).to_vec())
     }
 
     /// What the live key signs.
     #[must_use]
-    pub fn statement(tag: &Hash, role: Role, [writers, readers]: [LogId; 2]) -> Vec<u8> {
+    pub fn statement(tag: &Hash, role: Role, [writer_log, reader_log]: [LogId; 2]) -> Vec<u8> {
         [
             tag.as_slice(),
             &[role.byte()],
-            writers.as_bytes(),
-            readers.as_bytes(),
+            writer_log.as_bytes(),
+            reader_log.as_bytes(),
         ]
         .concat()
     }
@@ -369,10 +394,7 @@ impl LiveProof {
         logs: [LogId; 2],
     ) -> bool {
         let statement = Self::statement(tag, role, logs);
-        self.0
-            .as_slice()
-            .try_into()
-            .is_ok_and(|signature| live.verify(Self::SIGNED_AS, &statement, signature).is_ok())
+        is_valid_signature(live, Self::SIGNED_AS, &statement, &self.0)
     }
 }
 
@@ -389,20 +411,23 @@ pub struct CounterList(pub Vec<BoxAddress>);
 impl WithinLimits for CounterList {
     fn is_within_limits(&self) -> bool {
         (1..=MARKETS_MAX).contains(&self.0.len())
-            && self.0.is_sorted_by(|one, next| one.market < next.market)
+            && self
+                .0
+                .is_sorted_by(|previous, next| previous.market < next.market)
     }
 }
 
-/// Those of the loans in a device's state that their holders have not received, or whose end they
-/// have not.
+/// Those of the grants in a device's state that their holders have not received, or whose
+/// revocation they have not.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct UndeliveredLoans(pub Vec<UndeliveredLoan>);
 
 /// One of [`UndeliveredLoans`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct UndeliveredLoan {
+    /// The grant.
     pub grant: GrantId,
-    /// Whether it is the end of the whole loan that has not arrived.
+    /// Whether it is the revocation of the whole grant that has not arrived.
     pub is_taken_back: bool,
     /// Whether a market keeps it.
     pub is_kept: bool,
@@ -410,11 +435,12 @@ pub struct UndeliveredLoan {
 
 impl WithinLimits for UndeliveredLoans {
     fn is_within_limits(&self) -> bool {
-        // A loan takes more than sixteen bytes of the state.
+        // A grant takes more than sixteen bytes of the state.
         (1..=DEVICE_LOANS_MAX_BYTES / 16).contains(&self.0.len())
     }
 }
 
+/// Whether a text has the length and the characters of a host name in lower case.
 pub(crate) fn is_host(text: &str) -> bool {
     (1..=DOMAIN_MAX_BYTES).contains(&text.len())
         && text
@@ -440,11 +466,13 @@ pub struct BoxList(pub Vec<BoxAddress>);
 impl WithinLimits for BoxList {
     fn is_within_limits(&self) -> bool {
         (1..=PEER_BOXES_MAX).contains(&self.0.len())
-            && self.0.is_sorted_by(|one, next| one.market < next.market)
+            && self
+                .0
+                .is_sorted_by(|previous, next| previous.market < next.market)
     }
 }
 
-/// The customer's account that an invitation was made for. A person who was handed somebody else's
+/// The customer's account that an invitation was made for. A person who was given somebody else's
 /// code sees a stranger's account.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Account(pub String);
@@ -461,6 +489,7 @@ impl WithinLimits for Account {
 pub struct AskTerms {
     /// Random bytes that make the hash of one text differ between agreements.
     pub salt: [u8; 16],
+    /// The clauses, of which there is at least one.
     pub clauses: Vec<Clause>,
 }
 
@@ -473,17 +502,22 @@ pub struct Clause {
     pub sentences: Vec<(String, String)>,
 }
 
+impl Clause {
+    fn is_within_limits(&self) -> bool {
+        let sentences = &self.sentences;
+        self.machine.len() <= TEXT_MAX_BYTES
+            && (1..=LANGUAGES_MAX).contains(&sentences.len())
+            && sentences.is_sorted_by(|(language, _), (next, _)| language < next)
+            && sentences.iter().all(|(language, text)| {
+                language.len() <= NAME_MAX_BYTES && text.len() <= TEXT_MAX_BYTES
+            })
+    }
+}
+
 impl WithinLimits for AskTerms {
     fn is_within_limits(&self) -> bool {
-        let fits = |Clause { machine, sentences }: &Clause| {
-            machine.len() <= TEXT_MAX_BYTES
-                && (1..=LANGUAGES_MAX).contains(&sentences.len())
-                && sentences.is_sorted_by(|one, next| one.0 < next.0)
-                && sentences
-                    .iter()
-                    .all(|(tag, text)| tag.len() <= NAME_MAX_BYTES && text.len() <= TEXT_MAX_BYTES)
-        };
-        (1..=CLAUSES_MAX).contains(&self.clauses.len()) && self.clauses.iter().all(fits)
+        (1..=CLAUSES_MAX).contains(&self.clauses.len())
+            && self.clauses.iter().all(Clause::is_within_limits)
     }
 }
 
@@ -526,7 +560,7 @@ pub struct DownloadedLines(pub Vec<u16>);
 
 impl WithinLimits for DownloadedLines {
     fn is_within_limits(&self) -> bool {
-        self.0.len() <= SELECTORS_MAX && self.0.is_sorted_by(|one, next| one < next)
+        self.0.len() <= SELECTORS_MAX && self.0.is_sorted_by(|previous, next| previous < next)
     }
 }
 
@@ -535,39 +569,45 @@ impl WithinLimits for DownloadedLines {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NamedRecipients(pub Vec<NamedRecipient>);
 
-/// One recipient. Its name and site are the holder's word.
+/// One recipient. Its name and site are what the holder claims, and are not verified.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NamedRecipient {
+    /// The name that is shown to the person.
     pub name: String,
+    /// The host name of its website.
     pub site: String,
     /// Indexes of the body's selectors, in ascending order. An ask's required ones come first.
     pub selectors: Vec<u16>,
 }
 
-/// A name ends a line of a loan's signed statement, so it must not be able to begin another.
+/// Whether a recipient may have this name. It ends a line of a grant's signed statement, so it must
+/// not be able to begin another.
 pub(crate) fn is_recipient_name(text: &str) -> bool {
     (1..=NAME_MAX_BYTES).contains(&text.len()) && !text.contains(char::is_control)
 }
 
-impl WithinLimits for NamedRecipients {
+impl NamedRecipient {
     fn is_within_limits(&self) -> bool {
-        let fits = |NamedRecipient {
-                        name,
-                        site,
-                        selectors,
-                    }: &NamedRecipient| {
-            is_recipient_name(name)
-                && is_host(site)
-                && (1..=RECIPIENT_SELECTORS_MAX).contains(&selectors.len())
-                && selectors.is_sorted_by(|one, next| one < next)
-        };
-        (1..=RECIPIENTS_MAX).contains(&self.0.len())
-            && self.0.is_sorted_by(|one, next| one.name < next.name)
-            && self.0.iter().all(fits)
+        is_recipient_name(&self.name)
+            && is_host(&self.site)
+            && (1..=RECIPIENT_SELECTORS_MAX).contains(&self.selectors.len())
+            && self
+                .selectors
+                .is_sorted_by(|previous, next| previous < next)
     }
 }
 
-/// The values of all lines of a use report were handed to the recipient of this name.
+impl WithinLimits for NamedRecipients {
+    fn is_within_limits(&self) -> bool {
+        (1..=RECIPIENTS_MAX).contains(&self.0.len())
+            && self
+                .0
+                .is_sorted_by(|previous, next| previous.name < next.name)
+            && self.0.iter().all(NamedRecipient::is_within_limits)
+    }
+}
+
+/// The values of all lines of a use report were passed to the recipient of this name.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PassedTo(pub String);
 
@@ -602,13 +642,16 @@ pub struct Outcome {
     pub until: Option<Timestamp>,
 }
 
-/// Some records of one kind.
+/// A count of records of one kind.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Tally {
+    /// Their kind.
     pub kind: Kind,
     /// They are copies of what the person lent.
     pub lent: bool,
+    /// How many there are.
     pub records: u32,
+    /// The names of their fields.
     pub fields: Vec<FieldName>,
 }
 
@@ -619,11 +662,11 @@ impl WithinLimits for Outcome {
 }
 
 impl Tally {
-    fn fit(list: &[Self]) -> bool {
-        list.len() <= SELECTORS_MAX
-            && list
+    fn fit(tallies: &[Self]) -> bool {
+        tallies.len() <= SELECTORS_MAX
+            && tallies
                 .iter()
-                .all(|one| one.fields.len() <= FIELDS_PER_RECORD_MAX)
+                .all(|tally| tally.fields.len() <= FIELDS_PER_RECORD_MAX)
     }
 }
 
@@ -640,38 +683,46 @@ pub struct Covered {
 /// One system's part of an answer, without values.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SystemOutcome {
+    /// The system's name.
     pub name: String,
     /// How many records of each kind it has in the parcel. [`Outcome`] counts them too.
     pub given: Vec<(Kind, u32)>,
+    /// How many records of each kind it erased.
     pub erased: Vec<(Kind, u32)>,
+    /// What it retains, and why.
     pub kept: Vec<SystemKeeps>,
 }
 
 /// Records of one kind that a system leaves as they are.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SystemKeeps {
+    /// Their kind.
     pub kind: Kind,
+    /// How many there are.
     pub records: u32,
+    /// Until when they are retained.
     pub until: Option<Timestamp>,
+    /// The legal ground for retaining them.
     pub ground: String,
+}
+
+impl SystemOutcome {
+    fn is_within_limits(&self) -> bool {
+        self.name.len() <= NAME_MAX_BYTES
+            && self.given.len() <= PART_KINDS_MAX
+            && self.erased.len() <= PART_KINDS_MAX
+            && self.kept.len() <= PART_KINDS_MAX
+            && self
+                .kept
+                .iter()
+                .all(|retained| retained.ground.len() <= PART_GROUND_MAX_BYTES)
+    }
 }
 
 impl WithinLimits for Covered {
     fn is_within_limits(&self) -> bool {
-        let fits = |SystemOutcome {
-                        name,
-                        given,
-                        erased,
-                        kept,
-                    }: &SystemOutcome| {
-            name.len() <= NAME_MAX_BYTES
-                && given.len().max(erased.len()).max(kept.len()) <= PART_KINDS_MAX
-                && kept
-                    .iter()
-                    .all(|one| one.ground.len() <= PART_GROUND_MAX_BYTES)
-        };
         self.systems.len() <= SYSTEMS_MAX
-            && self.systems.iter().all(fits)
+            && self.systems.iter().all(SystemOutcome::is_within_limits)
             && Tally::fit(&self.given_back)
     }
 }

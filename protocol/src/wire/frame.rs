@@ -36,24 +36,34 @@ impl LinkEnd {
 pub enum Part {
     /// Asks for a link. It alone goes to [`LinkEnd::NONE`].
     Open,
+    /// Accepts the link.
     Opened,
+    /// A request on the pairing channel, with its number.
     PairRequest(u64),
+    /// A request on the session channel, with its number.
     SessionRequest(u64),
+    /// Answers the request with this number.
     Answer(u64),
+    /// Refuses the request with this number.
     Refuse(u64),
     /// Ends a link, or says that there is no such link. It is never answered.
     Close,
+    /// Asks whether the link is still up.
     Ping,
+    /// Answers a ping.
     Pong,
 }
 
 /// The content of a `Post::Frame`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Frame {
+    /// The receiver's name for the link.
     pub to: LinkEnd,
+    /// The sender's name for the link.
     pub from: LinkEnd,
     /// The sender's box at the same market.
     pub reply: BoxName,
+    /// What the frame does.
     pub part: Part,
     /// Empty, except in requests and answers.
     pub body: Vec<u8>,
@@ -86,9 +96,9 @@ impl Frame {
             return Err(DecodeError::TooLarge);
         }
 
-        if (to == LinkEnd::NONE) != (part == Part::Open)
-            || from == LinkEnd::NONE && part != Part::Close
-        {
+        let is_receiver_valid = (to == LinkEnd::NONE) == (part == Part::Open);
+        let is_sender_valid = from != LinkEnd::NONE || part == Part::Close;
+        if !is_receiver_valid || !is_sender_valid {
             return Err(DecodeError::Malformed);
         }
 
@@ -103,6 +113,7 @@ impl Frame {
 }
 
 impl Part {
+    /// The longest body that a frame with this part may have.
     #[must_use]
     pub const fn body_max_bytes(self) -> usize {
         match self {

@@ -20,16 +20,19 @@ pub const HEAD_DOMAIN: &str = "allod/head/1";
 /// A hash of a header, of a sealed body or of a sealed payload.
 pub type Hash = [u8; 32];
 
-/// `version:2 ‖ log:16 ‖ sequence:8 ‖ previous:32 ‖ body hash:32 ‖ body length:4 ‖ zeros:32 ‖
-/// payload length:4`.
+/// The signed header of an entry: `version:2 ‖ log:16 ‖ sequence:8 ‖ previous:32 ‖ body hash:32 ‖
+/// body length:4 ‖ zeros:32 ‖ payload length:4`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Header {
+    /// The log that the entry belongs to.
     pub log: LogId,
     /// From 1, without gaps.
     pub sequence: u64,
     /// The hash of the header before; zeros for the first.
     pub previous: Hash,
+    /// The SHA-256 of the sealed body.
     pub body_hash: Hash,
+    /// The length of the sealed body.
     pub body_bytes: u32,
     /// Only in version 1, which had it in place of the zeros. Older logs still hold such headers,
     /// but none is written.
@@ -67,33 +70,22 @@ impl Header {
     /// the limit.
     #[must_use]
     pub fn from_bytes(bytes: &[u8; Self::BYTES]) -> Option<Self> {
-        let part = |from: usize| -> Hash {
-            bytes[from..from + 32]
-                .try_into()
-                .expect("32 bytes of a fixed layout")
-        };
-        let number = |from: usize| {
-            u32::from_le_bytes(
-                bytes[from..from + 4]
-                    .try_into()
-                    .expect("4 bytes of a fixed layout"),
-            )
+        let version = u16::from_le_bytes(array_at(bytes, 0));
+        let payload_hash: Hash = array_at(bytes, 94);
+        let payload_hash = match version {
+            1 => Some(payload_hash),
+            Self::VERSION if payload_hash == [0; 32] => None,
+            _ => return None,
         };
 
         let header = Self {
-            log: LogId::from_bytes(bytes[2..18].try_into().expect("16 bytes of a fixed layout")),
-            sequence: u64::from_le_bytes(
-                bytes[18..26].try_into().expect("8 bytes of a fixed layout"),
-            ),
-            previous: part(26),
-            body_hash: part(58),
-            body_bytes: number(90),
-            payload_hash: match u16::from_le_bytes([bytes[0], bytes[1]]) {
-                1 => Some(part(94)),
-                Self::VERSION if part(94) == [0; 32] => None,
-                _ => return None,
-            },
-            payload_bytes: number(126),
+            log: LogId::from_bytes(array_at(bytes, 2)),
+            sequence: u64::from_le_bytes(array_at(bytes, 18)),
+            previous: array_at(bytes, 26),
+            body_hash: array_at(bytes, 58),
+            body_bytes: u32::from_le_bytes(array_at(bytes, 90)),
+            payload_hash,
+            payload_bytes: u32::from_le_bytes(array_at(bytes, 126)),
         };
         (header.is_within_limits() && header.sequence > 0).then_some(header)
     }
@@ -111,13 +103,23 @@ impl Header {
     }
 }
 
+/// The `N` bytes of a header that start at this offset.
+fn array_at<const N: usize>(header: &[u8; Header::BYTES], offset: usize) -> [u8; N] {
+    header[offset..offset + N]
+        .try_into()
+        .expect("the slice has `N` bytes")
+}
+
 /// An entry as it is sent and stored.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WireEntry {
+    /// The encoded [`Header`].
     #[serde(with = "serde_bytes")]
     pub header: Vec<u8>,
+    /// The writer's signature of the header.
     #[serde(with = "serde_bytes")]
     pub signature: Vec<u8>,
+    /// The sealed body.
     #[serde(with = "serde_bytes")]
     pub body: Vec<u8>,
     /// Empty if the entry has none, or it was dropped.
@@ -139,14 +141,15 @@ impl WireEntry {
         let signature: &[u8; 64] = self.signature.as_slice().try_into().ok()?;
         key.verify(ENTRY_DOMAIN, bytes, signature).ok()?;
         let header = Header::from_bytes(bytes)?;
-        let body_holds = self.body.len() == header.body_bytes as usize
+
+        let body_matches = self.body.len() == header.body_bytes as usize
             && sha256(&[&self.body]) == header.body_hash;
-        let payload_holds = self.payload.is_empty()
+        let payload_matches = self.payload.is_empty()
             || (self.payload.len() == header.payload_bytes as usize
                 && header
                     .payload_hash
                     .is_none_or(|hash| sha256(&[&self.payload]) == hash));
-        (body_holds && payload_holds).then_some(header)
+        (body_matches && payload_matches).then_some(header)
     }
 }
 
@@ -155,10 +158,15 @@ impl WireEntry {
 /// `version:2 ‖ log:16 ‖ sequence:8 ‖ hash:32 ‖ at:8 ‖ until:8`, times in milliseconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Head {
+    /// The log.
     pub log: LogId,
+    /// The sequence of its newest entry.
     pub sequence: u64,
+    /// The hash of that entry's header.
     pub hash: Hash,
+    /// When it was signed, by the writer's clock.
     pub at: Timestamp,
+    /// Until when the reader may rely on it.
     pub until: Timestamp,
 }
 
@@ -213,8 +221,8 @@ impl SignedHead {
     pub fn verified(&self, key: &VerifyKey) -> Option<Head> {
         let signature: &[u8; 64] = self.signature.as_slice().try_into().ok()?;
         key.verify(HEAD_DOMAIN, &self.head.to_bytes(), signature)
-            .ok()
-            .map(|()| self.head)
+            .ok()?;
+        Some(self.head)
     }
 
     /// The writer's time, unverified.

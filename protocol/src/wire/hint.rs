@@ -4,7 +4,7 @@
 //! find the relationship. It changes every hour, and only the two sides can tell whose it is. The
 //! proof covers tag and expiry, so that somebody who saw a hint can't forge another.
 
-use allod_crypto::{SecretKey, ct_eq, hmac16};
+use allod_crypto::{Role, SecretKey, ct_eq, hmac16};
 
 use crate::model::time::Timestamp;
 
@@ -15,13 +15,12 @@ pub(crate) const MAILBOXES: u8 = 64;
 const VERSION: u16 = 1;
 const LIFETIME: std::time::Duration = std::time::Duration::from_secs(300);
 
-/// Whether the sender is the pairing's inviter or its scanner. Their tags differ.
-pub type FromInviter = bool;
-
 /// A hint that is well formed and has not expired.
 #[derive(Clone, Copy, Debug)]
 pub struct Hint {
+    /// Identifies the relationship and the sender during one hour.
     pub tag: [u8; 16],
+    /// When the hint stops counting.
     pub expires: Timestamp,
     proof: [u8; 16],
 }
@@ -40,15 +39,15 @@ pub fn hour(at: Timestamp) -> u64 {
     at.as_millis() / 3_600_000
 }
 
-/// The tag of a relationship's hints in one hour, from one of its sides.
+/// The tag of a relationship's hints in one hour, from the side with this role in the pairing.
 #[must_use]
-pub fn tag(hint_key: &SecretKey, hour: u64, from_inviter: FromInviter) -> [u8; 16] {
+pub fn tag(hint_key: &SecretKey, hour: u64, sender: Role) -> [u8; 16] {
     hmac16(
         hint_key,
         &[
             b"allod/hint/1",
             &hour.to_le_bytes(),
-            &[u8::from(from_inviter)],
+            &[u8::from(sender == Role::Inviter)],
         ],
     )
 }
@@ -66,8 +65,8 @@ fn proof(hint_key: &SecretKey, tag: [u8; 16], expires: Timestamp) -> [u8; 16] {
 
 /// The hint that one side sends at this moment.
 #[must_use]
-pub fn encode(hint_key: &SecretKey, from_inviter: FromInviter, now: Timestamp) -> Vec<u8> {
-    let tag = tag(hint_key, hour(now), from_inviter);
+pub fn encode(hint_key: &SecretKey, sender: Role, now: Timestamp) -> Vec<u8> {
+    let tag = tag(hint_key, hour(now), sender);
     let expires = now.after(LIFETIME);
     let mut bytes = vec![0; HINT_BYTES];
     bytes[0..2].copy_from_slice(&VERSION.to_le_bytes());
@@ -80,10 +79,10 @@ pub fn encode(hint_key: &SecretKey, from_inviter: FromInviter, now: Timestamp) -
 /// Parses a hint without checking its proof. Returns `None` if it is malformed or not fresh.
 #[must_use]
 pub fn decode(bytes: &[u8], now: Timestamp) -> Option<Hint> {
-    let sized = bytes.len() == HINT_BYTES
+    let is_well_formed = bytes.len() == HINT_BYTES
         && bytes[0..2] == VERSION.to_le_bytes()
         && bytes[42..].iter().all(|b| *b == 0);
-    if !sized {
+    if !is_well_formed {
         return None;
     }
 

@@ -19,6 +19,7 @@ const AAD_KIND: &[u8] = b"kept";
 pub struct Kept {
     /// When it was written. It tells a new message from a replayed one, and counts for no lease.
     pub at: Timestamp,
+    /// The entries and acknowledgements that it carries.
     pub sync: Sync,
 }
 
@@ -29,16 +30,22 @@ impl Coded for Kept {
 /// What a kept message is bound to.
 #[derive(Clone, Copy, Debug)]
 pub struct Binding {
+    /// The relationship's tag, which is the hash of its pairing handshake.
     pub tag: Hash,
+    /// The writer's role in the pairing.
     pub writer: Role,
+    /// The writer's current log.
     pub writers_log: LogId,
+    /// The reader's current log.
     pub readers_log: LogId,
 }
 
 impl Binding {
     fn aad(&self) -> Vec<u8> {
-        let aad = Aad::new(AAD_KIND).hash(&self.tag).u8(self.writer.byte());
-        aad.id(self.writers_log.as_bytes())
+        Aad::new(AAD_KIND)
+            .hash(&self.tag)
+            .u8(self.writer.byte())
+            .id(self.writers_log.as_bytes())
             .id(self.readers_log.as_bytes())
             .finish()
     }
@@ -52,14 +59,14 @@ impl Kept {
     /// The bytes of its post, which replaces the earlier one with the same slot.
     pub fn seal(
         &self,
-        forward: &SecretKey,
+        forward_key: &SecretKey,
         binding: &Binding,
         slot: [u8; 16],
         rng: &mut dyn CryptoRng,
     ) -> Vec<u8> {
         let plain = Zeroizing::new(self.encode());
         let sealed = seal(
-            &key_of(forward),
+            &key_of(forward_key),
             Domain::Kept,
             &binding.aad(),
             &plain,
@@ -72,13 +79,13 @@ impl Kept {
     /// Opens a post. `None` unless it is a kept message under this key and binding, and within its
     /// limits.
     #[must_use]
-    pub fn open(post: &[u8], forward: &SecretKey, binding: &Binding) -> Option<Self> {
+    pub fn open(post: &[u8], forward_key: &SecretKey, binding: &Binding) -> Option<Self> {
         let Ok(Post::Kept { sealed, .. }) = Post::read(post) else {
             return None;
         };
 
         let plain = open(
-            &key_of(forward),
+            &key_of(forward_key),
             Domain::Kept,
             &binding.aad(),
             &sealed,
@@ -86,12 +93,11 @@ impl Kept {
         )
         .ok()?;
 
-        Self::decode(&plain)
-            .ok()
-            .filter(|kept| kept.sync.is_within_limits())
+        let message = Self::decode(&plain).ok()?;
+        message.sync.is_within_limits().then_some(message)
     }
 }
 
-fn key_of(forward: &SecretKey) -> SecretKey {
-    forward.derive(b"allod/kept-key/1")
+fn key_of(forward_key: &SecretKey) -> SecretKey {
+    forward_key.derive(b"allod/kept-key/1")
 }

@@ -11,6 +11,9 @@ pub trait EntryKind: WithinLimits {
     const KIND: u16;
 
     /// Reads a body and its extras.
+    ///
+    /// # Errors
+    /// [`DecodeError`] if the body is newer than this program, not canonical, or over a limit.
     fn read(bytes: &[u8]) -> Result<(Self, Extras), DecodeError> {
         let (version, mut rest) = bytes.split_first_chunk().ok_or(DecodeError::Malformed)?;
         let version = match u16::from_le_bytes(*version) {
@@ -30,9 +33,11 @@ pub trait EntryKind: WithinLimits {
 
 /// An encoded body, ready to be appended to a log.
 pub struct Draft {
+    /// The number of its kind.
     pub kind: u16,
-    /// None for bytes that this program cannot read itself.
+    /// The version of the body. `None` for bytes that this program cannot read itself.
     pub version: Option<u16>,
+    /// Whether a reader would accept the body.
     pub is_within_limits: bool,
     /// The version and the fields, without extras.
     pub bytes: Vec<u8>,

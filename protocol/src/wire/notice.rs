@@ -17,15 +17,28 @@ use crate::{
 pub enum Notice {
     /// The writer cannot read this entry of the other side. It keeps it, and acts on it after an
     /// update.
-    TooOld { sequence: u64, kind: u16 },
-    /// What the writer held under these (grant, selector) may have reached somebody else.
+    TooOld {
+        /// The entry's sequence.
+        sequence: u64,
+        /// The number of its kind.
+        kind: u16,
+    },
+    /// What the writer held may have reached somebody else.
     Breach {
+        /// The affected grants, each with the index of a selector.
         touched: Vec<(GrantId, u16)>,
+        /// When the breach began, if that is known.
         since: Option<Timestamp>,
+        /// What happened, in the writer's words.
         text: String,
     },
     /// The writer will never act on this entry of the other side, although it acknowledged it.
-    Dropped { sequence: u64, kind: u16 },
+    Dropped {
+        /// The entry's sequence.
+        sequence: u64,
+        /// The number of its kind.
+        kind: u16,
+    },
 }
 
 impl WithinLimits for Notice {

@@ -25,25 +25,32 @@ use crate::{
 };
 
 const DAY_MINUTES: u16 = 24 * 60;
-/// Ten years. A longer time is no promise that anybody could check.
+/// The longest time for which an offer may ask to retain fields: ten years. Nobody could check a
+/// longer promise.
 pub const KEEPS_MAX: Duration = Duration::from_secs(3_653 * 86_400);
 
 /// A standing offer, a quote, or a tariff that a person typed in.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Offer {
+    /// The name that its seller gives it.
     pub name: String,
+    /// What it is about.
     pub category: Category,
     /// Where it can be had. A quote may leave it empty.
     pub areas: Vec<Area>,
     /// Of two standing offers with one seller and name, the later one counts.
     pub issued: Timestamp,
+    /// When it stops being valid.
     pub until: Timestamp,
+    /// What it costs.
     pub price: Price,
+    /// The criteria that a person must meet.
     pub requires: Vec<Criterion>,
     /// The rows of the comparison, in strictly ascending order of name.
     pub facts: Vec<(String, Scalar)>,
     /// What is lent to the seller when the offer is chosen.
     pub asks: Vec<FieldPath>,
+    /// What `asks` are lent for.
     pub purpose: Purpose,
     /// How long `asks` are lent, in seconds.
     pub keeps_s: u64,
@@ -60,7 +67,9 @@ impl Coded for Offer {
 pub struct Price {
     /// Three capitals (ISO 4217).
     pub currency: String,
+    /// The one-off fee.
     pub once: Decimal,
+    /// The fee per month.
     pub monthly: Decimal,
     /// For each kWh that no rate covers.
     pub kwh: Option<Decimal>,
@@ -73,13 +82,16 @@ pub struct Price {
 /// The price of a kWh at some hours.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Rate {
+    /// The hours of the day at which it applies.
     pub hours: Hours,
     /// One bit for each day of the week. The lowest is Monday.
     pub days: u8,
+    /// The price of one kWh.
     pub kwh: Decimal,
 }
 
 impl Rate {
+    /// The value of [`Rate::days`] for all seven days.
     pub const EVERY_DAY: u8 = 0x7f;
 }
 
@@ -88,7 +100,12 @@ impl Rate {
 pub enum Hours {
     /// From this minute of the day up to that one, across midnight if it is lower. The same twice
     /// is the whole day.
-    Between { from_minute: u16, to_minute: u16 },
+    Between {
+        /// The start, in minutes after midnight.
+        from_minute: u16,
+        /// The end, in minutes after midnight.
+        to_minute: u16,
+    },
     /// The off-peak hours that the grid set for the person's meter.
     Meter,
 }
@@ -98,8 +115,11 @@ pub enum Hours {
 pub struct Criterion {
     /// The answer's path. One that the reader does not know fails.
     pub answer: String,
+    /// The lowest value that passes.
     pub min: Option<Decimal>,
+    /// The highest value that passes.
     pub max: Option<Decimal>,
+    /// The only value that passes.
     pub is: Option<Scalar>,
 }
 
@@ -121,22 +141,21 @@ impl WithinLimits for Offer {
             self.asks.len(),
             self.terms.len(),
         ];
-        is_name(&self.name)
-            && lists.iter().all(|length| *length <= OFFER_ITEMS_MAX)
-            && self.issued < self.until
-            && self.until.since(self.issued) <= OFFER_LIFETIME_MAX
-            && self.price.is_within_limits()
-            && self.requires.iter().all(Criterion::is_within_limits)
-            && self.facts.is_sorted_by(|one, next| one.0 < next.0)
+        let has_valid_lifetime =
+            self.issued < self.until && self.until.since(self.issued) <= OFFER_LIFETIME_MAX;
+        let has_valid_facts = self.facts.is_sorted_by(|(name, _), (next, _)| name < next)
             && self
                 .facts
                 .iter()
-                .all(|(name, value)| is_name(name) && is_short(value))
-            && self
-                .asks
-                .iter()
-                .enumerate()
-                .all(|(index, path)| !self.asks[..index].contains(path))
+                .all(|(name, value)| is_name(name) && is_short(value));
+
+        is_name(&self.name)
+            && lists.iter().all(|length| *length <= OFFER_ITEMS_MAX)
+            && has_valid_lifetime
+            && self.price.is_within_limits()
+            && self.requires.iter().all(Criterion::is_within_limits)
+            && has_valid_facts
+            && !has_duplicates(&self.asks)
             && self.purpose.is_well_formed()
             && (1..=KEEPS_MAX.as_secs()).contains(&self.keeps_s)
             && self.terms.iter().all(|code| is_name(code))
@@ -144,31 +163,37 @@ impl WithinLimits for Offer {
     }
 }
 
+impl Rate {
+    fn is_within_limits(&self) -> bool {
+        let is_within_a_day = match self.hours {
+            Hours::Between {
+                from_minute,
+                to_minute,
+            } => from_minute.max(to_minute) < DAY_MINUTES,
+            Hours::Meter => true,
+        };
+        is_within_a_day && (1..=Self::EVERY_DAY).contains(&self.days) && is_amount(self.kwh)
+    }
+}
+
 impl WithinLimits for Price {
     fn is_within_limits(&self) -> bool {
-        let fits = |rate: &Rate| {
-            let is_in_a_day = match rate.hours {
-                Hours::Between {
-                    from_minute,
-                    to_minute,
-                } => from_minute.max(to_minute) < DAY_MINUTES,
-                Hours::Meter => true,
-            };
-            is_in_a_day && (1..=Rate::EVERY_DAY).contains(&rate.days) && is_amount(rate.kwh)
+        let has_valid_currency =
+            self.currency.len() == 3 && self.currency.bytes().all(|byte| byte.is_ascii_uppercase());
+        let has_valid_amounts =
+            is_amount(self.once) && is_amount(self.monthly) && self.kwh.is_none_or(is_amount);
+        // Rates need a time zone, and a price for the hours that none of them covers.
+        let suits_its_rates = if self.rates.is_empty() {
+            self.zone.is_empty()
+        } else {
+            is_name(&self.zone) && self.kwh.is_some()
         };
-        self.currency.len() == 3
-            && self.currency.bytes().all(|byte| byte.is_ascii_uppercase())
-            && [self.once, self.monthly]
-                .into_iter()
-                .chain(self.kwh)
-                .all(is_amount)
-            && if self.rates.is_empty() {
-                self.zone.is_empty()
-            } else {
-                is_name(&self.zone) && self.kwh.is_some()
-            }
+
+        has_valid_currency
+            && has_valid_amounts
+            && suits_its_rates
             && self.rates.len() <= OFFER_ITEMS_MAX
-            && self.rates.iter().all(fits)
+            && self.rates.iter().all(Rate::is_within_limits)
     }
 }
 
@@ -176,9 +201,17 @@ impl WithinLimits for Criterion {
     fn is_within_limits(&self) -> bool {
         is_name(&self.answer)
             && (self.min.is_some() || self.max.is_some() || self.is.is_some())
-            && self.min.into_iter().chain(self.max).all(is_amount)
+            && self.min.is_none_or(is_amount)
+            && self.max.is_none_or(is_amount)
             && self.is.as_ref().is_none_or(is_short)
     }
+}
+
+fn has_duplicates(paths: &[FieldPath]) -> bool {
+    paths
+        .iter()
+        .enumerate()
+        .any(|(index, path)| paths[..index].contains(path))
 }
 
 fn is_name(text: &str) -> bool {

@@ -16,36 +16,51 @@ pub type Attempt = [u8; 16];
 /// A request on the pairing channel, always from the scanner, except `Declined`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PairRequest {
+    /// Starts an attempt.
     First {
+        /// Message 1 of the handshake.
         #[serde(with = "serde_bytes")]
         noise: Vec<u8>,
     },
+    /// Continues an attempt after [`PairAnswer::Second`].
     Third {
+        /// The attempt.
         attempt: Attempt,
+        /// Message 3 of the handshake.
         #[serde(with = "serde_bytes")]
         noise: Vec<u8>,
     },
     /// The last message, with the scanner's profile sealed under the new shared secret.
     Fifth {
+        /// The attempt.
         attempt: Attempt,
+        /// Message 5 of the handshake.
         #[serde(with = "serde_bytes")]
         noise: Vec<u8>,
+        /// The scanner's sealed profile.
         #[serde(with = "serde_bytes")]
         profile: Vec<u8>,
     },
     /// The person on this side said that the words differ. Once there are keys, a MAC stands for
     /// the attempt.
-    Declined { attempt: Attempt },
+    Declined {
+        /// The attempt, or the MAC that stands for it.
+        attempt: Attempt,
+    },
     /// `First` for an invitation that has a name, by which the inviter finds it among thousands.
     Named {
+        /// The invitation's name.
         name: [u8; 16],
+        /// Message 1 of the handshake.
         #[serde(with = "serde_bytes")]
         noise: Vec<u8>,
     },
     /// Asks for an invitation by the name of a counter code. `receiver` is a fresh X-Wing key, and
     /// also the nonce.
     Fetch {
+        /// The counter code's name.
         code: [u8; 16],
+        /// The scanner's X-Wing public key.
         #[serde(with = "serde_bytes")]
         receiver: Vec<u8>,
     },
@@ -54,17 +69,23 @@ pub enum PairRequest {
 /// An answer on the pairing channel.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PairAnswer {
+    /// Answers the first request.
     Second {
+        /// The id that the scanner's later requests repeat.
         attempt: Attempt,
+        /// Message 2 of the handshake.
         #[serde(with = "serde_bytes")]
         noise: Vec<u8>,
     },
+    /// Answers [`PairRequest::Third`].
     Fourth {
+        /// Message 4 of the handshake.
         #[serde(with = "serde_bytes")]
         noise: Vec<u8>,
     },
     /// Both sides can show the words. It carries the inviter's sealed profile.
     Done {
+        /// The inviter's sealed profile.
         #[serde(with = "serde_bytes")]
         profile: Vec<u8>,
     },
@@ -76,15 +97,19 @@ pub enum PairAnswer {
     Failed,
     /// An invitation for this connection, sealed to the receiver and signed by the code's key.
     Issued {
+        /// The X-Wing ciphertext for the receiver.
         #[serde(with = "serde_bytes")]
         ciphertext: Vec<u8>,
+        /// The invitation, sealed under the encapsulated secret.
         #[serde(with = "serde_bytes")]
         sealed: Vec<u8>,
+        /// The signature by the code's key.
         #[serde(with = "serde_bytes")]
         signature: Vec<u8>,
     },
     /// The company withdrew the code, as its key attests.
     Withdrawn {
+        /// The signature by the code's key.
         #[serde(with = "serde_bytes")]
         signature: Vec<u8>,
     },

@@ -39,20 +39,28 @@ const CHOICE_PLAIN_BYTES: usize = 2_048;
 /// One message at a market.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Post {
+    /// A person's wish, on a board.
     Wish(Wish),
+    /// A standing offer, on a board.
     Offer(Box<SignedOffer>),
+    /// Takes standing offers off their boards.
     Withdrawal(Withdrawal),
+    /// An offer for one wish, in that wish's box.
     Quote(Quote),
+    /// A sealed [`Choice`], in its seller's box.
     Choice(Envelope),
     /// A part of a live connection between two nodes. A market does not look inside.
     Frame(Vec<u8>),
     /// What a node leaves for a peer that is away. It replaces the earlier one with the same slot.
     Kept {
+        /// Names what the message replaces.
         slot: [u8; 16],
+        /// The sealed message.
         sealed: Vec<u8>,
     },
 }
 
+/// The part of a [`Post`] that is written in the codec.
 #[derive(Serialize, Deserialize)]
 enum Head {
     Wish(Wish),
@@ -77,10 +85,15 @@ impl Post {
             Self::Frame(bytes) => (Head::Frame, bytes),
             Self::Kept { slot, sealed } => (Head::Kept { slot: *slot }, sealed),
         };
+
         let mut bytes = VERSION.to_le_bytes().to_vec();
         codec::append(&head, &mut bytes);
         bytes.extend_from_slice(tail);
-        bytes.resize(self.fixed_bytes().unwrap_or(0).max(bytes.len()), 0);
+        if let Some(size) = self.fixed_bytes()
+            && bytes.len() < size
+        {
+            bytes.resize(size, 0);
+        }
         bytes
     }
 
@@ -120,12 +133,11 @@ impl Post {
             _ => return Err(DecodeError::Malformed),
         };
 
-        let is_sized = post
-            .fixed_bytes()
-            .map_or(tail.is_empty() && bytes.len() <= OFFER_MAX_BYTES, |size| {
-                bytes.len() == size && tail.iter().all(|byte| *byte == 0)
-            });
-        if is_sized {
+        let has_right_size = match post.fixed_bytes() {
+            Some(size) => bytes.len() == size && tail.iter().all(|byte| *byte == 0),
+            None => tail.is_empty() && bytes.len() <= OFFER_MAX_BYTES,
+        };
+        if has_right_size {
             Ok(post)
         } else {
             Err(DecodeError::Malformed)
@@ -145,6 +157,7 @@ impl Post {
         first_half(Self::hash(bytes))
     }
 
+    /// The size to which this kind of post is padded, if any.
     fn fixed_bytes(&self) -> Option<usize> {
         match self {
             Self::Wish(_) => Some(WISH_BYTES),
@@ -158,13 +171,17 @@ impl Post {
 /// What a person wants to buy. It is all that a company learns before it is chosen.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Need {
+    /// What it is about.
     pub category: Category,
+    /// Where the person is.
     pub area: Area,
     /// The last UTC day on which it is open, in days since 1970. A finer time would tell when it
     /// was written.
     pub last_day: u16,
-    /// In strictly ascending order. Income is never among them.
+    /// The computed answers that it reveals, in strictly ascending order. Income is never among
+    /// them.
     pub tells: Vec<(ComputedAnswer, Scalar)>,
+    /// A sentence in the person's own words. It may be empty.
     pub says: String,
 }
 
@@ -178,23 +195,28 @@ impl Need {
 
 impl WithinLimits for Need {
     fn is_within_limits(&self) -> bool {
-        let fits = |(answer, value): &(ComputedAnswer, Scalar)| {
-            *answer != ComputedAnswer::IncomeMonthly
-                && match value {
-                    Scalar::Boolean(_) => true,
-                    Scalar::Integer(number) => u16::try_from(*number).is_ok(),
-                    Scalar::Text(text) => {
-                        text.len() <= TOLD_TEXT_MAX_BYTES && !text.contains(char::is_control)
-                    }
-                    _ => false,
-                }
-        };
         self.tells.len() <= WISH_ANSWERS_MAX
-            && self.tells.is_sorted_by(|one, next| one.0 < next.0)
-            && self.tells.iter().all(fits)
+            && self
+                .tells
+                .is_sorted_by(|(answer, _), (next, _)| answer < next)
+            && self
+                .tells
+                .iter()
+                .all(|(answer, value)| is_allowed_in_wish(*answer, value))
             && self.says.len() <= WISH_SENTENCE_MAX_BYTES
             && !self.says.contains(char::is_control)
     }
+}
+
+/// Whether a wish may reveal this answer with this value.
+fn is_allowed_in_wish(answer: ComputedAnswer, value: &Scalar) -> bool {
+    let is_short = match value {
+        Scalar::Boolean(_) => true,
+        Scalar::Integer(number) => u16::try_from(*number).is_ok(),
+        Scalar::Text(text) => text.len() <= TOLD_TEXT_MAX_BYTES && !text.contains(char::is_control),
+        _ => false,
+    };
+    answer != ComputedAnswer::IncomeMonthly && is_short
 }
 
 /// Where sealed messages for somebody go.
@@ -213,14 +235,16 @@ impl WithinLimits for Inbox {
             && (1..=MARKETS_MAX).contains(&self.boxes.len())
             && self
                 .boxes
-                .is_sorted_by(|one, next| one.market < next.market)
+                .is_sorted_by(|previous, next| previous.market < next.market)
     }
 }
 
 /// A need on a board. Its key and its boxes serve this one wish.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Wish {
+    /// What the person wants.
     pub need: Need,
+    /// Where quotes go.
     pub inbox: Inbox,
 }
 
@@ -248,8 +272,11 @@ impl WithinLimits for Wish {
 /// key.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Seller {
+    /// The seller's domain.
     pub domain: String,
+    /// The domain's Ed25519 public key.
     pub key: [u8; 32],
+    /// The key's signature of [`Self::statement`].
     #[serde(with = "serde_bytes")]
     pub signature: Vec<u8>,
 }
@@ -263,20 +290,25 @@ impl Seller {
         bytes
     }
 
-    fn has_signed(&self, signed_as: &'static str, parts: &impl Serialize) -> bool {
-        crate::model::address::is_domain(&self.domain)
-            && self.signature.as_slice().try_into().is_ok_and(|signature| {
-                let statement = Self::statement(&self.domain, parts);
-                VerifyKey::from_bytes(self.key)
-                    .verify(signed_as, &statement, signature)
-                    .is_ok()
-            })
+    /// Whether it names a valid domain, and its signature covers these parts.
+    fn has_signed(&self, signature_domain: &'static str, parts: &impl Serialize) -> bool {
+        if !crate::model::address::is_domain(&self.domain) {
+            return false;
+        }
+        let Ok(signature) = self.signature.as_slice().try_into() else {
+            return false;
+        };
+
+        let statement = Self::statement(&self.domain, parts);
+        let key = VerifyKey::from_bytes(self.key);
+        key.verify(signature_domain, &statement, signature).is_ok()
     }
 }
 
 /// An offer of a company that the reader is not connected with.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SignedOffer {
+    /// What is offered.
     pub offer: Offer,
     /// Where a choice goes.
     pub inbox: Inbox,
@@ -287,6 +319,7 @@ pub struct SignedOffer {
 }
 
 impl SignedOffer {
+    /// The domain-separation string of the signature.
     pub const SIGNED_AS: &'static str = "allod/offer/1";
 
     /// The hash that a choice names.
@@ -295,6 +328,7 @@ impl SignedOffer {
         Post::hash(&Post::Offer(Box::new(self.clone())).encode())
     }
 
+    /// The id under which markets and people know it.
     #[must_use]
     pub fn id(&self) -> OfferId {
         first_half(self.hash()).into()
@@ -313,10 +347,13 @@ impl SignedOffer {
 /// `at`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Withdrawal {
+    /// The name of the offers.
     pub name: String,
+    /// Their category.
     pub category: Category,
     /// The boards that it is for.
     pub countries: Vec<Area>,
+    /// When they were withdrawn.
     pub at: Timestamp,
     /// When the last of those offers would have ended. A market keeps it until then.
     pub until: Timestamp,
@@ -325,6 +362,7 @@ pub struct Withdrawal {
 }
 
 impl Withdrawal {
+    /// The domain-separation string of the signature.
     pub const SIGNED_AS: &'static str = "allod/withdrawal/1";
 
     fn is_valid(&self) -> bool {
@@ -346,13 +384,16 @@ impl Withdrawal {
 /// and no price.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Quote {
+    /// The hash of the wish that it answers.
     pub wish: Hash,
+    /// The offer, sealed to the wish's key.
     pub envelope: Envelope,
     /// Signs `(wish, envelope)`.
     pub seller: Seller,
 }
 
 impl Quote {
+    /// The domain-separation string of the signature.
     pub const SIGNED_AS: &'static str = "allod/quote/1";
 
     /// Seals an offer to a wish. `None` if the wish's key is unusable.
@@ -370,10 +411,10 @@ impl Quote {
     /// market checked.
     #[must_use]
     pub fn open(&self, secret: XWingSecret) -> Option<SignedOffer> {
-        let inside: SignedOffer = self.envelope.open(b"quote", secret, QUOTE_PLAIN_BYTES)?;
+        let offer: SignedOffer = self.envelope.open(b"quote", secret, QUOTE_PLAIN_BYTES)?;
         let is_same_seller =
-            (&inside.seller.domain, inside.seller.key) == (&self.seller.domain, self.seller.key);
-        (inside.is_valid() && inside.wish == Some(self.wish) && is_same_seller).then_some(inside)
+            offer.seller.domain == self.seller.domain && offer.seller.key == self.seller.key;
+        (offer.is_valid() && offer.wish == Some(self.wish) && is_same_seller).then_some(offer)
     }
 
     fn is_valid(&self) -> bool {
@@ -385,6 +426,7 @@ impl Quote {
 /// A person's choice of an offer, with the invitation by which its seller connects with them.
 #[derive(Serialize, Deserialize)]
 pub struct Choice {
+    /// The hash of the chosen offer.
     pub offer: Hash,
     /// The raw bytes of an invitation, which hold its secret.
     #[serde(with = "serde_bytes")]
@@ -397,6 +439,7 @@ impl Choice {
         Envelope::seal(b"choice", &seller.receiver, self, CHOICE_PLAIN_BYTES, rng)
     }
 
+    /// Opens a choice with the secret of the seller's inbox. `None` if it is not one.
     #[must_use]
     pub fn open(envelope: &Envelope, secret: XWingSecret) -> Option<Self> {
         envelope.open(b"choice", secret, CHOICE_PLAIN_BYTES)
@@ -412,21 +455,25 @@ impl Drop for Choice {
 /// A value that is padded with zeros to a fixed size, and sealed to an X-Wing key.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Envelope {
+    /// The X-Wing ciphertext for the receiver.
     #[serde(with = "serde_bytes")]
     pub ciphertext: Vec<u8>,
+    /// The padded value, sealed under the encapsulated secret.
     #[serde(with = "serde_bytes")]
     pub sealed: Vec<u8>,
 }
 
 impl Envelope {
+    /// Pads a value to `size` bytes, and seals it. `None` if the key is unusable or the value is
+    /// too long.
     fn seal(
         kind: &[u8],
-        to: &[u8],
+        receiver: &[u8],
         value: &impl Serialize,
         size: usize,
         rng: &mut dyn CryptoRng,
     ) -> Option<Self> {
-        let (ciphertext, shared) = xwing::encapsulate(to.try_into().ok()?, rng).ok()?;
+        let (ciphertext, shared) = xwing::encapsulate(receiver.try_into().ok()?, rng).ok()?;
         let mut plain = Zeroizing::new(Vec::with_capacity(size));
         codec::append(value, &mut plain);
         if plain.len() > size {
@@ -466,6 +513,7 @@ impl Envelope {
             Padding::None,
         )
         .ok()?;
+
         let mut rest = plain.as_slice();
         let value = codec::take(&mut rest).ok()?;
         (plain.len() == size && rest.iter().all(|byte| *byte == 0)).then_some(value)

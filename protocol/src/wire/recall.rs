@@ -1,7 +1,7 @@
 //! A revocation that needs neither a session nor a log, and its receipt (`docs/PROTOCOL.md` §15.4).
 //!
 //! A log arrives in order and from one copy of a home only, so it can't be the only way to end a
-//! loan. A recall uses nothing but keys of the pairing, which every copy and every backup has. Its
+//! grant. A recall uses nothing but keys of the pairing, which every copy and every backup has. Its
 //! receipt is signed with the holder's live key, which no backup has.
 
 use std::collections::BTreeSet;
@@ -31,6 +31,7 @@ pub struct RecallBinding {
     pub tag: Hash,
     /// The lender's role in the pairing.
     pub lender: Role,
+    /// The restore psk of the pairing, from which the sealing key is derived.
     pub restore_psk: SecretKey,
 }
 
@@ -73,24 +74,31 @@ impl RecallBinding {
 /// The plaintext of a recall.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Recall {
+    /// The revoked grants.
     pub loans: Vec<Recalled>,
+    /// The order to end all other grants too.
     pub sweep: Option<Sweep>,
+    /// The lender's signature of the binding, the grants and the sweep.
     #[serde(with = "serde_bytes")]
     pub signature: Vec<u8>,
 }
 
-/// What was taken back of one grant, and when.
+/// What was revoked of one grant, and when.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Recalled {
+    /// When it was revoked.
     pub at: Timestamp,
+    /// The grant and its revoked selectors.
     pub revoked: Revoked,
 }
 
-/// The order to end all of the lender's loans, also those that its writer does not know. It acts
+/// The order to end all of the lender's grants, also those that its writer does not know. It acts
 /// once.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Sweep {
+    /// A random id, by which the holder recognises a repetition.
     pub id: [u8; 16],
+    /// When it was ordered.
     pub at: Timestamp,
 }
 
@@ -113,23 +121,23 @@ impl Recall {
     /// The domain of its signature.
     pub const SIGNED_AS: &str = "allod/recall/1";
 
-    /// A recall of as many of the first `loans` as fit. `sign` signs with the lender's key of the
+    /// A recall of as many of the first `grants` as fit. `sign` signs with the lender's key of the
     /// relationship.
     pub fn new(
-        mut loans: Vec<Recalled>,
+        mut grants: Vec<Recalled>,
         sweep: Option<Sweep>,
         binding: &RecallBinding,
         sign: impl FnOnce(&[u8]) -> [u8; 64],
     ) -> Self {
         // These are the version, the length of the list, and the signature with its length.
         let mut size_bytes = 2 + 3 + 65 + codec::length_of(&sweep);
-        loans.retain(|loan| {
-            size_bytes += codec::length_of(loan);
+        grants.retain(|recalled| {
+            size_bytes += codec::length_of(recalled);
             size_bytes <= RECALL_MAX_BYTES
         });
 
         let mut recall = Self {
-            loans,
+            loans: grants,
             sweep,
             signature: Vec::new(),
         };
@@ -144,11 +152,8 @@ impl Recall {
         binding: &RecallBinding,
         rng: &mut dyn CryptoRng,
     ) -> Vec<u8> {
-        [
-            route.as_bytes().as_slice(),
-            &binding.seal(RECALL, self, rng),
-        ]
-        .concat()
+        let sealed = binding.seal(RECALL, self, rng);
+        [route.as_bytes().as_slice(), &sealed].concat()
     }
 
     /// The route id by which a holder finds the relationship of these bytes.
@@ -170,8 +175,9 @@ impl Recall {
 
         // Naming one large grant many times would make the holder load it each time.
         let mut named = BTreeSet::new();
-        let is_allowed =
-            |loan: &Recalled| loan.revoked.is_within_limits() && named.insert(loan.revoked.grant);
+        let is_allowed = |recalled: &Recalled| {
+            recalled.revoked.is_within_limits() && named.insert(recalled.revoked.grant)
+        };
         recall.loans.iter().all(is_allowed).then_some(recall)
     }
 
@@ -183,7 +189,7 @@ impl Recall {
     }
 }
 
-/// What a holder says of one recalled loan.
+/// What a holder reports about one recalled grant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum LoanOutcome {
     /// It holds no such grant. One may still be on its way.
@@ -197,8 +203,9 @@ pub enum LoanOutcome {
 /// A holder's answer to a recall. It also says that the recall's sweep has acted.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Receipt {
-    /// One for each loan of the recall, in the same order.
+    /// One for each grant of the recall, in the same order.
     pub outcomes: Vec<LoanOutcome>,
+    /// The signature by the holder's live key.
     #[serde(with = "serde_bytes")]
     pub signature: Vec<u8>,
 }
@@ -245,13 +252,8 @@ impl Receipt {
     ) -> Option<Self> {
         let receipt: Self = binding.open(RECEIPT, bytes)?;
         let signature = receipt.signature.as_slice().try_into().ok()?;
-        holder
-            .verify(
-                Self::SIGNED_AS,
-                &receipt.signed_bytes(recall, binding),
-                signature,
-            )
-            .ok()?;
+        let signed = receipt.signed_bytes(recall, binding);
+        holder.verify(Self::SIGNED_AS, &signed, signature).ok()?;
         (receipt.outcomes.len() == recall.loans.len()).then_some(receipt)
     }
 

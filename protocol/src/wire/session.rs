@@ -40,22 +40,30 @@ pub enum SessionRequest {
     /// The first Noise message. Answered by [`SessionAnswer::Welcome`], by a company's `Unknown`,
     /// or not at all.
     Hello {
+        /// The receiver's route, by which it finds the relationship.
         route: RouteId,
+        /// The generation of the keys, or [`RESTORE_GENERATION`].
         generation: u32,
+        /// The id of the new session.
         session: SessionId,
+        /// The first message of the handshake.
         #[serde(with = "serde_bytes")]
         noise: Vec<u8>,
     },
     /// A sealed [`Sync`].
     Sealed {
+        /// The session whose keys seal it.
         session: SessionId,
+        /// The number of this request, which is accepted only once.
         counter: u64,
+        /// The sealed message.
         #[serde(with = "serde_bytes")]
         sealed: Vec<u8>,
     },
     /// A sealed [`crate::wire::recall::Recall`]. Answered by [`SessionAnswer::Receipt`] or
     /// `Unknown`.
     Recall {
+        /// The route and the sealed recall.
         #[serde(with = "serde_bytes")]
         recall: Vec<u8>,
     },
@@ -64,11 +72,15 @@ pub enum SessionRequest {
 /// An answer on the session channel.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum SessionAnswer {
+    /// Accepts a hello.
     Welcome {
+        /// The second message of the handshake.
         #[serde(with = "serde_bytes")]
         noise: Vec<u8>,
     },
+    /// A sealed [`Sync`], which answers a sealed request.
     Sealed {
+        /// The sealed message.
         #[serde(with = "serde_bytes")]
         sealed: Vec<u8>,
     },
@@ -77,6 +89,7 @@ pub enum SessionAnswer {
     Unknown,
     /// A sealed [`crate::wire::recall::Receipt`].
     Receipt {
+        /// The sealed receipt.
         #[serde(with = "serde_bytes")]
         sealed: Vec<u8>,
     },
@@ -89,9 +102,11 @@ impl Coded for SessionAnswer {}
 /// receiver lacks.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Sync {
+    /// The signed heads of the sender's logs.
     pub heads: Vec<SignedHead>,
     /// How far each log of the other side was verified here, durably.
     pub have: Vec<Acknowledged>,
+    /// Entries of the sender that the receiver has not acknowledged.
     pub entries: Vec<WireEntry>,
     /// Header and signature of the entry that `have` names. A home believes that it is an older
     /// copy only if it is shown these.
@@ -106,7 +121,9 @@ impl Coded for Sync {
 /// The announcement of a new log: its id and first chain value.
 #[derive(Serialize, Deserialize)]
 pub struct Offer {
+    /// The id of the new log.
     pub log: LogId,
+    /// The first value of its key ratchet, which is secret.
     pub chain: [u8; 32],
 }
 
@@ -125,7 +142,9 @@ impl fmt::Debug for Offer {
 /// The session message that replaces [`Sync`] after a restore.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct Resumption {
+    /// The sender's new log, if it announces one.
     pub offer: Option<Offer>,
+    /// The ordinary part of the message.
     pub sync: Sync,
     /// Set where the message was an objection instead; the other parts are empty then.
     #[serde(skip)]

@@ -21,13 +21,16 @@ pub const ASK: u16 = 2;
 /// The first entry of every log but a side's first.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Resumed {
+    /// The cases that the writer knows to be open.
     pub open: Vec<Open>,
 }
 
 /// One open case. A reader skips the types that it does not know.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Open {
+    /// The type of the case, such as [`GRANT`].
     pub case: u16,
+    /// The id of the case.
     pub id: [u8; 16],
     /// Whether the writer began it, as the lender or the asker.
     pub mine: bool,
@@ -38,8 +41,9 @@ pub struct Open {
 /// An open case that is a grant.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stated {
+    /// The grant.
     pub grant: GrantId,
-    /// Its selectors that are not taken back, each with the newest epoch of its key that the writer
+    /// Its selectors that are not revoked, each with the newest epoch of its key that the writer
     /// knows.
     pub live: Vec<(u16, u32)>,
 }
@@ -47,45 +51,42 @@ pub struct Stated {
 impl Resumed {
     /// Lists as many of these cases as fit in one entry.
     pub fn of(cases: impl IntoIterator<Item = Open>) -> Self {
-        let mut room = Room::default();
-        Self {
-            open: cases.into_iter().filter(|open| room.takes(open)).collect(),
-        }
+        let mut capacity = Room::default();
+        let open = cases
+            .into_iter()
+            .filter(|case| capacity.takes(case))
+            .collect();
+        Self { open }
     }
 
     /// Lists exactly these grants, without checking the limits.
     #[must_use]
     pub fn of_grants(given: Vec<Stated>, held: Vec<Stated>) -> Self {
-        let open = |mine| {
-            move |one: Stated| Open {
+        let mut open = Vec::new();
+        for (grants, mine) in [(given, true), (held, false)] {
+            open.extend(grants.into_iter().map(|stated| Open {
                 case: GRANT,
-                id: *one.grant.as_bytes(),
+                id: *stated.grant.as_bytes(),
                 mine,
-                state: one.live,
-            }
-        };
-        Self {
-            open: given
-                .into_iter()
-                .map(open(true))
-                .chain(held.into_iter().map(open(false)))
-                .collect(),
+                state: stated.live,
+            }));
         }
+        Self { open }
     }
 
-    /// What it says of one case.
+    /// The open case with this type and id. `mine` says whether the writer began it.
     #[must_use]
     pub fn find(&self, case: u16, id: &[u8; 16], mine: bool) -> Option<&Open> {
         self.open
             .iter()
-            .find(|open| (open.case, &open.id, open.mine) == (case, id, mine))
+            .find(|open| open.case == case && open.id == *id && open.mine == mine)
     }
 }
 
 impl WithinLimits for Resumed {
     fn is_within_limits(&self) -> bool {
-        let mut room = Room::default();
-        self.open.iter().all(|open| room.takes(open))
+        let mut capacity = Room::default();
+        self.open.iter().all(|open| capacity.takes(open))
     }
 }
 
@@ -94,23 +95,33 @@ impl WithinLimits for Resumed {
 #[derive(Default)]
 struct Room {
     all: usize,
-    used: BTreeMap<(u16, bool), (usize, usize)>,
+    /// By the type of the case, and by whether the writer began it.
+    used: BTreeMap<(u16, bool), Used>,
+}
+
+#[derive(Default)]
+struct Used {
+    cases: usize,
+    pairs: usize,
 }
 
 impl Room {
+    /// Counts the case, unless it is invalid or would exceed a limit. Returns whether it was
+    /// counted.
     fn takes(&mut self, open: &Open) -> bool {
-        let (cases, pairs) = self.used.entry((open.case, open.mine)).or_default();
-        let lends =
-            || !open.state.is_empty() && open.state.iter().all(|(_, epoch)| *epoch <= EPOCH_MAX);
-        let fits = (open.case != GRANT || lends())
+        let used = self.used.entry((open.case, open.mine)).or_default();
+        let is_valid_grant =
+            !open.state.is_empty() && open.state.iter().all(|(_, epoch)| *epoch <= EPOCH_MAX);
+        let fits = (open.case != GRANT || is_valid_grant)
             && open.state.len() <= SELECTORS_MAX
             && self.all < STATED_IN_ALL_MAX
-            && *cases < STATED_MAX
-            && *pairs + open.state.len() <= STATED_SELECTORS_MAX;
+            && used.cases < STATED_MAX
+            && used.pairs + open.state.len() <= STATED_SELECTORS_MAX;
+
         if fits {
             self.all += 1;
-            *cases += 1;
-            *pairs += open.state.len();
+            used.cases += 1;
+            used.pairs += open.state.len();
         }
         fits
     }

@@ -1,6 +1,6 @@
 //! Vectors for cells and their AAD, pseudonyms, hints, and the built-in agreement.
 
-use allod_crypto::{Domain, open};
+use allod_crypto::{Domain, Role, open};
 use allod_protocol::{
     model::{codec::Coded, id::Pseudonym, path::RecordPath, time::Timestamp},
     peer::relationship::Side,
@@ -212,13 +212,15 @@ fn hints_keep_to_their_vectors() {
     let now = Timestamp::from_millis(T0);
     let mut tags = Vec::new();
     for hour in hint::hour(now) - 1..=hint::hour(now) + 1 {
-        for from_inviter in [true, false] {
-            let from = u8::from(from_inviter);
-            tags.push(json!({ "hour": hour, "from": from, "tag": hex(&hint::tag(&key, hour, from_inviter)) }));
+        for sender in [Role::Inviter, Role::Scanner] {
+            let from = u8::from(sender == Role::Inviter);
+            tags.push(
+                json!({ "hour": hour, "from": from, "tag": hex(&hint::tag(&key, hour, sender)) }),
+            );
         }
     }
 
-    let good = hint::encode(&key, true, now);
+    let good = hint::encode(&key, Role::Inviter, now);
     let changed = |change: fn(&mut Vec<u8>)| {
         let mut bytes = good.clone();
         change(&mut bytes);

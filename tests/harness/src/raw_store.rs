@@ -35,7 +35,12 @@ pub fn open(node: &Node, engine: Engine) -> Box<dyn Store> {
         Engine::Sled => EngineName::Sled,
         Engine::Redb => EngineName::Redb,
     };
-    allod_store::open(engine, &node.home.join("store"), true).expect("the store opens")
+    allod_store::open(
+        engine,
+        &node.home.join("store"),
+        allod_store::IfMissing::Fail,
+    )
+    .expect("the store opens")
 }
 
 /// The rows of a table as its node reads them, behind the two bytes of their version.

@@ -400,7 +400,7 @@ fn held_cells(
         let record: [u8; 16] = rest[2..].try_into().expect("sixteen of eighteen bytes");
         let record = (record != [0; 16]).then(|| Pseudonym::from_bytes(record));
         let epoch = u32::try_from(number(&head[8..12])).expect("four bytes");
-        let grant = Scoped::from_stored(Key::from_stored(key.clone()).sixteen(0));
+        let grant = Scoped::from_stored(Key::from_stored(key.clone()).first_id());
         for place in by_grant.get(&grant).into_iter().flatten() {
             found.extend(place.cell(selector, record, epoch, number(&head[..8]), sealed));
         }

@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 use allod_crypto::Vault;
 use allod_protocol::{
     model::{
-        id::{GrantId, LogId, Pseudonym, RelationshipId},
+        id::{GrantId, LogId, Pseudonym},
         path::{FieldPath, RecordPath, Selector},
         time::Timestamp,
     },
@@ -107,12 +107,8 @@ fn grant_of(writes: &Batch, scoped: [u8; 16]) -> GrantId {
     let found = keys
         .map(|(key, _)| Key::from_stored(key.to_vec()))
         .find_map(|key| {
-            let grant = GrantId::from_bytes(key.sixteen(16));
-            (*RelationshipId::from_bytes(key.sixteen(0))
-                .scope(grant)
-                .as_bytes()
-                == scoped)
-                .then_some(grant)
+            let grant = GrantId::from_bytes(key.second_id());
+            (*key.relationship_id().scope(grant).as_bytes() == scoped).then_some(grant)
         });
     found.expect("I3: a cell is stored under no grant")
 }

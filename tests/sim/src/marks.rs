@@ -92,7 +92,7 @@ fn followers(tx: &Tx<'_>, grants: &[Grant]) -> Vec<String> {
         .map(|key| {
             format!(
                 "a stray follower under {}",
-                GrantId::from_bytes(key.sixteen(16))
+                GrantId::from_bytes(key.second_id())
             )
         })
         .collect()
@@ -133,7 +133,7 @@ fn due(tx: &Tx<'_>, grants: &[Grant]) -> Vec<String> {
         .collect();
     let due: BTreeSet<GrantId> = keys(tx, Table::Due)
         .iter()
-        .map(|key| GrantId::from_bytes(key.sixteen(0)))
+        .map(|key| GrantId::from_bytes(key.first_id()))
         .collect();
     due.intersection(&over)
         .map(|grant| format!("something due under {grant}, which is over"))
@@ -157,7 +157,7 @@ fn lent_once(tx: &Tx<'_>, grants: &[Grant]) -> Vec<String> {
         .map(|key| {
             format!(
                 "a stray note of {}, which lends once",
-                GrantId::from_bytes(key.sixteen(0))
+                GrantId::from_bytes(key.first_id())
             )
         })
         .collect()
@@ -167,10 +167,10 @@ fn lent_once(tx: &Tx<'_>, grants: &[Grant]) -> Vec<String> {
 fn among(tx: &Tx<'_>) -> Option<String> {
     let about: BTreeSet<[u8; 16]> = keys(tx, Table::About)
         .iter()
-        .map(|key| key.sixteen(0))
+        .map(|key| key.first_id())
         .collect();
     let among = keys(tx, Table::Among);
-    let found: BTreeSet<[u8; 16]> = among.iter().map(|key| key.sixteen(24)).collect();
+    let found: BTreeSet<[u8; 16]> = among.iter().map(|key| key.indexed_record_tag()).collect();
     let is_level = about == found && among.len() == found.len();
     (!is_level).then(|| {
         format!(
@@ -185,7 +185,7 @@ fn among(tx: &Tx<'_>) -> Option<String> {
 fn on_their_way(tx: &Tx<'_>, relationship: &Relationship, grants: &[Grant]) -> Option<String> {
     let own = intact(log::own(tx, relationship));
     let flights = intact(tx.scan_raw(&Key::flights_of(own.log), None, usize::MAX));
-    let noted: BTreeSet<u64> = flights.iter().map(|(key, _)| key.number(16)).collect();
+    let noted: BTreeSet<u64> = flights.iter().map(|(key, _)| key.sequence()).collect();
     let theirs = grants
         .iter()
         .filter(|grant| grant.relationship == relationship.id);

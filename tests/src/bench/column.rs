@@ -50,7 +50,7 @@ fn measure(prepared: &super::pair::Pair, engine: EngineName) {
         moved("vendor", &prepared.vendor),
     );
     let open_store = |name: &str| {
-        allod_store::open(engine, &dir.at(name), false)
+        allod_store::open(engine, &dir.at(name), allod_store::IfMissing::Create)
             .expect("an empty directory takes a new store")
     };
     let mut floors = [open_store("floor-person"), open_store("floor-vendor")];

@@ -35,7 +35,7 @@ fn measure(engine: EngineName) {
         Kept::OnDisk(engine),
         &dir.at("home"),
     );
-    let mut raw = allod_store::open(engine, &dir.at("raw"), false)
+    let mut raw = allod_store::open(engine, &dir.at("raw"), allod_store::IfMissing::Create)
         .expect("an empty directory takes a new store");
     let mut series = Series::default();
     let mut floors = Duration::ZERO;

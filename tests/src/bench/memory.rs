@@ -107,7 +107,8 @@ pub fn child(arguments: &[String]) -> Result<(), String> {
         .expect("it has no passphrase");
     let engine: EngineName = serde_json::from_value(serde_json::json!(engine))
         .map_err(|_| "no such engine".to_owned())?;
-    let store = allod_store::open(engine, Path::new(home), true).expect("the store opens");
+    let store = allod_store::open(engine, Path::new(home), allod_store::IfMissing::Fail)
+        .expect("the store opens");
     let settings = Settings::new("shop", NodeKind::Vendor);
     let mut node = Node::start(vault, store, settings, Duration::ZERO);
     node.step(Event::Listening {

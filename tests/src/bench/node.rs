@@ -76,9 +76,8 @@ impl Node {
         let (vault, _) = Vault::create(Protection::None, &mut rng);
         let store: Box<dyn Store> = match kept {
             Kept::InMemory => Box::new(MemoryStore::new()),
-            Kept::OnDisk(engine) => {
-                allod_store::open(engine, dir, false).expect("an empty directory takes a new store")
-            }
+            Kept::OnDisk(engine) => allod_store::open(engine, dir, allod_store::IfMissing::Create)
+                .expect("an empty directory takes a new store"),
         };
         Node::start(vault, store, Settings::new(name, kind), Duration::ZERO)
     }
@@ -110,7 +109,8 @@ impl Node {
     /// The same node over a store on the disk: what was prepared in memory is copied.
     pub fn moved_to(&self, engine: EngineName, dir: &Path) -> Node {
         self.over(
-            allod_store::open(engine, dir, false).expect("an empty directory takes a new store"),
+            allod_store::open(engine, dir, allod_store::IfMissing::Create)
+                .expect("an empty directory takes a new store"),
         )
     }
 

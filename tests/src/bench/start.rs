@@ -227,7 +227,8 @@ pub fn child(arguments: &[String]) -> Result<(), String> {
 }
 
 fn count(engine: EngineName, home: &Path) -> Result<(), String> {
-    let mut store = allod_store::open(engine, home, true).map_err(|fault| fault.to_string())?;
+    let mut store = allod_store::open(engine, home, allod_store::IfMissing::Fail)
+        .map_err(|fault| fault.to_string())?;
     println!("read");
     let begun = Instant::now();
     let mut longest = 0_f64;
@@ -249,7 +250,8 @@ pub fn opened(engine: EngineName, home: &Path, vault: &Path) -> Node {
         .expect("it was written")
         .unlock_open()
         .expect("it has no passphrase");
-    let store = allod_store::open(engine, home, true).expect("the store opens");
+    let store =
+        allod_store::open(engine, home, allod_store::IfMissing::Fail).expect("the store opens");
     let settings = Settings::new("alice", NodeKind::Person);
     Node::start(vault, store, settings, Duration::ZERO)
 }

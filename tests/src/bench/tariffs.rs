@@ -5,7 +5,7 @@
 
 use std::{hint::black_box, time::Instant};
 
-use allod_core::finance::{
+use allod_finance::{
     readings::Reading,
     tariff::{self, Verdict, Year},
 };

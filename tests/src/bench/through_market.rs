@@ -201,8 +201,8 @@ impl Side {
             &format!("host: market\nauthorization: Bearer {secret}"),
             "",
         ));
-        let store =
-            allod_store::open(engine, dir, false).expect("an empty directory takes a new store");
+        let store = allod_store::open(engine, dir, allod_store::IfMissing::Create)
+            .expect("an empty directory takes a new store");
 
         Self {
             store,

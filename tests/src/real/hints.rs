@@ -11,6 +11,7 @@ use std::{
     time::{Duration, Instant},
 };
 
+use allod_crypto::Role;
 use allod_protocol::{
     model::time::Timestamp,
     wire::hint::{self, HINT_BYTES},
@@ -202,11 +203,11 @@ fn flood(senders: &[Raw], score: &Score, wanted: u64, rng: &mut TestRng) -> u64 
                     1 => known[usize::from(system_below(&mut system, 250)) % known.len()].clone(),
                     2 => hint::encode(
                         &key(&mut noise),
-                        false,
+                        Role::Scanner,
                         now.after(Duration::from_secs(100_000)),
                     ),
-                    3 => hint::encode(&key(&mut noise), false, Timestamp::from_millis(0)),
-                    _ => hint::encode(&key(&mut noise), false, now),
+                    3 => hint::encode(&key(&mut noise), Role::Scanner, Timestamp::from_millis(0)),
+                    _ => hint::encode(&key(&mut noise), Role::Scanner, now),
                 };
 
                 if known.len() < 200 {

@@ -29,7 +29,7 @@ const FOLDERS: [&str; 11] = [
     "engine",
 ];
 
-pub const CRATES: [&str; 21] = [
+pub const CRATES: [&str; 23] = [
     "crypto",
     "protocol",
     "node",
@@ -40,6 +40,7 @@ pub const CRATES: [&str; 21] = [
     "node/company",
     "node/core",
     "node/daemon",
+    "node/finance",
     "node/formats",
     "node/home",
     "node/mail",
@@ -50,10 +51,11 @@ pub const CRATES: [&str; 21] = [
     "node/person",
     "node/platform",
     "node/qr",
+    "node/search",
     "node/store",
 ];
 
-fn imports_of(name: &str, layer: fn(&[&str]) -> String) -> Imports {
+fn imports_of(name: &str, layer: &dyn Fn(&[&str]) -> String) -> Imports {
     let mut imports = Imports::new();
     read(
         &root().join(name).join("src/lib.rs"),
@@ -68,25 +70,53 @@ fn imports_of(name: &str, layer: fn(&[&str]) -> String) -> Imports {
 #[test]
 fn no_modules_import_each_other_in_a_circle() {
     for name in CRATES {
-        let imports = imports_of(
-            name,
-            if name == "node/page" {
-                module_of_page
-            } else {
-                module_of
-            },
-        );
-
-        let shortest = imports
-            .keys()
-            .filter_map(|module| circle(&imports, module))
-            .min_by_key(Vec::len);
-        assert!(
-            shortest.is_none(),
-            "a circle in {name}/src:\n{}",
-            shortest.unwrap_or_default().join("\n")
-        );
+        let layer = if name == "node/page" {
+            module_of_page
+        } else {
+            module_of
+        };
+        assert_no_circle(&imports_of(name, &layer), &format!("{name}/src"));
     }
+}
+
+#[test]
+fn the_files_of_the_csv_reader_and_of_the_postgres_store_form_no_circle() {
+    let folders: [(&str, &[&str]); 2] = [
+        ("node/formats", &["import", "csv"]),
+        ("node/store", &["postgres"]),
+    ];
+    for (name, module) in folders {
+        let folder = root().join(name).join("src").join(module.join("/"));
+        // Each file of the folder counts with its own submodules. All that lies outside is "".
+        let file_of = |path: &[&str]| match path.strip_prefix(module) {
+            Some([child, ..]) if folder.join(child).with_extension("rs").exists() => {
+                (*child).to_owned()
+            }
+            Some(_) => module.join("::"),
+            None => String::new(),
+        };
+
+        let mut imports = imports_of(name, &file_of);
+        imports.remove("");
+        assert!(
+            imports.len() > 1,
+            "the files of {} were not found",
+            folder.display()
+        );
+        assert_no_circle(&imports, &folder.display().to_string());
+    }
+}
+
+fn assert_no_circle(imports: &Imports, folder: &str) {
+    let shortest = imports
+        .keys()
+        .filter_map(|module| circle(imports, module))
+        .min_by_key(Vec::len);
+    assert!(
+        shortest.is_none(),
+        "a circle in {folder}:\n{}",
+        shortest.unwrap_or_default().join("\n")
+    );
 }
 
 #[test]
@@ -97,7 +127,7 @@ fn each_folder_of_the_protocol_imports_only_those_below_it() {
             .position(|folder| *folder == name)
             .expect("each folder has its place")
     };
-    let mut imports = imports_of("protocol", |path| {
+    let mut imports = imports_of("protocol", &|path| {
         path.first().copied().unwrap_or_default().to_owned()
     });
     imports.remove("");
@@ -197,7 +227,7 @@ pub fn code_and_modules(file: &Path) -> (Vec<String>, Vec<(String, PathBuf)>) {
 }
 
 /// Adds the imports of a module and of the modules that it declares.
-fn read(file: &Path, module: &[&str], layer: fn(&[&str]) -> String, imports: &mut Imports) {
+fn read(file: &Path, module: &[&str], layer: &dyn Fn(&[&str]) -> String, imports: &mut Imports) {
     let (code, modules) = code_and_modules(file);
     let code = code.join(" ");
     let mut used = Vec::new();

@@ -11,7 +11,7 @@ use std::{
 };
 
 /// The directories in which bugs are planted.
-const SOURCES: [&str; 19] = [
+const SOURCES: [&str; 21] = [
     "crypto/src",
     "protocol/src",
     "node/api/src",
@@ -21,6 +21,7 @@ const SOURCES: [&str; 19] = [
     "node/company/src",
     "node/core/src",
     "node/daemon/src",
+    "node/finance/src",
     "node/formats/src",
     "node/home/src",
     "node/market/src",
@@ -29,6 +30,7 @@ const SOURCES: [&str; 19] = [
     "node/page/src",
     "node/person/src",
     "node/platform/src",
+    "node/search/src",
     "node/src",
     "node/store/src",
 ];

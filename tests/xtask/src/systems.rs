@@ -17,12 +17,14 @@ const ARM: &str = "aarch64-unknown-linux-gnu";
 const MACOS: &str = "aarch64-apple-darwin";
 pub const WASM: &str = "wasm32-unknown-unknown";
 /// The crates that a phone runs, which need no operating system.
-const PORTABLE: [&str; 11] = [
+const PORTABLE: [&str; 13] = [
     "crypto",
     "protocol",
     "formats",
     "api",
     "core",
+    "finance",
+    "search",
     "messages",
     "client",
     "app",

@@ -86,19 +86,23 @@ impl CounterCode {
         format!("{PREFIX}{}", BASE32_NOPAD.encode(&self.raw))
     }
 
-    /// What its company finds it by. A code with the same key and other addresses has another name.
+    /// The name by which its company looks it up. A code with the same key and other addresses has
+    /// another name.
     pub fn name(&self) -> [u8; 16] {
         beginning(&sha256(&[b"allod/code/name/1", &self.raw]))
     }
 
+    /// The key that verifies the invitations that are fetched with this code.
     pub fn key(&self) -> &VerifyKey {
         &self.key
     }
 
+    /// The addresses at which the company can be dialled.
     pub fn addresses(&self) -> &[DialAddress] {
         &self.ways.addresses
     }
 
+    /// The company's boxes at markets.
     pub fn boxes(&self) -> &[MarketBox] {
         &self.ways.boxes
     }

@@ -21,14 +21,24 @@ impl Invitation {
 
 type Parse<T> = fn(&str) -> Result<T, InvitationError>;
 
+/// A candidate that did not parse. The one that got furthest supplies the error.
+struct FailedParse {
+    consumed_bytes: usize,
+    error: InvitationError,
+}
+
 /// Returns the first piece of a text that `parse` accepts.
 pub(super) fn find<T>(text: &str, parse: Parse<T>) -> Result<T, InvitationError> {
     if text.len() > INVITATION_SEARCHED_MAX_BYTES {
         return Err(InvitationError::TooLong);
     }
 
-    let mut nearest = (0, not_an_invitation(text.trim()));
+    let mut furthest = FailedParse {
+        consumed_bytes: 0,
+        error: not_an_invitation(text.trim()),
+    };
     for (start, _) in text.match_indices(['a', 'A']) {
+        // In a link, the colon may be percent-encoded.
         let Some(rest) = [PREFIX, "ALLOD%3A"]
             .iter()
             .find_map(|prefix| after(&text[start..], prefix))
@@ -37,11 +47,11 @@ pub(super) fn find<T>(text: &str, parse: Parse<T>) -> Result<T, InvitationError>
         };
         match read(rest, parse) {
             Ok(found) => return Ok(found),
-            Err(miss) if miss.0 > nearest.0 => nearest = miss,
+            Err(failed) if failed.consumed_bytes > furthest.consumed_bytes => furthest = failed,
             Err(_) => {}
         }
     }
-    Err(nearest.1)
+    Err(furthest.error)
 }
 
 /// Whether line wrapping or quoting may insert this character: white space, `>`, a soft hyphen or a
@@ -54,46 +64,53 @@ fn is_filler(character: char) -> bool {
         )
 }
 
-/// The rest of a text that begins with this prefix, in either case.
+/// Strips a prefix, ignoring case and filler characters.
 fn after<'a>(text: &'a str, prefix: &str) -> Option<&'a str> {
-    prefix.chars().try_fold(text, |rest, wanted| {
+    prefix.chars().try_fold(text, |rest, expected| {
         rest.trim_start_matches(is_filler)
-            .strip_prefix(|found: char| found.eq_ignore_ascii_case(&wanted))
+            .strip_prefix(|found: char| found.eq_ignore_ascii_case(&expected))
     })
 }
 
-/// Parses what follows a prefix. An error comes with the number of characters that were consumed.
-fn read<T>(rest: &str, parse: Parse<T>) -> Result<T, (usize, InvitationError)> {
+/// Parses what follows a prefix, trying the end of each word as the end of the invitation.
+fn read<T>(rest: &str, parse: Parse<T>) -> Result<T, FailedParse> {
     let is_base32 = |character: char| matches!(character, 'A'..='Z' | 'a'..='z' | '2'..='7');
     let end = rest
         .find(|character| !is_base32(character) && !is_filler(character))
         .unwrap_or(rest.len());
 
     // The buffer never grows, since reallocating would leave the secret behind.
-    let mut taken = Zeroizing::new(String::with_capacity(INVITATION_TEXT_MAX_BYTES));
-    taken.push_str(PREFIX);
+    let mut candidate = Zeroizing::new(String::with_capacity(INVITATION_TEXT_MAX_BYTES));
+    candidate.push_str(PREFIX);
     let mut error = InvitationError::CutShort;
     for word in rest[..end].split(is_filler).filter(|word| !word.is_empty()) {
-        if taken.len() + word.len() > INVITATION_TEXT_MAX_BYTES {
-            return Err((INVITATION_TEXT_MAX_BYTES, InvitationError::Damaged));
+        if candidate.len() + word.len() > INVITATION_TEXT_MAX_BYTES {
+            return Err(FailedParse {
+                consumed_bytes: INVITATION_TEXT_MAX_BYTES,
+                error: InvitationError::Damaged,
+            });
         }
-        taken.push_str(word);
-        match parse(&taken) {
+        candidate.push_str(word);
+        match parse(&candidate) {
             Ok(found) => return Ok(found),
             // Its checksum is valid, so it is a better match than any other piece.
-            Err(newer @ InvitationError::Newer { .. }) => return Err((usize::MAX, newer)),
+            Err(newer @ InvitationError::Newer { .. }) => {
+                return Err(FailedParse {
+                    consumed_bytes: usize::MAX,
+                    error: newer,
+                });
+            }
             Err(other) => error = other,
         }
     }
 
     // A non-Base32 character inside a word means damage, and not the end of the invitation.
     let is_inside_word = rest[end..].chars().take(2).any(char::is_alphanumeric);
-    Err((
-        taken.len(),
-        if is_inside_word {
-            InvitationError::Damaged
-        } else {
-            error
-        },
-    ))
+    if is_inside_word {
+        error = InvitationError::Damaged;
+    }
+    Err(FailedParse {
+        consumed_bytes: candidate.len(),
+        error,
+    })
 }

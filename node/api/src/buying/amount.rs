@@ -47,6 +47,7 @@ impl<'de> Deserialize<'de> for OfferAmount {
 pub struct OfferNumber(pub Decimal);
 
 impl OfferNumber {
+    /// A number with two decimals. One that does not fit becomes the largest.
     #[must_use]
     pub fn of_cents(cents: i128) -> Self {
         Self(Decimal::try_from_i128_with_scale(cents, 2).unwrap_or(Decimal::MAX))

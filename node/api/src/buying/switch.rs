@@ -41,6 +41,8 @@ json_structs! {
 }
 
 impl OldContractJson {
+    /// As `replaces` of a request, the offer that was typed in as the current one.
     pub const CURRENT: &str = "current";
+    /// As `replaces` of a request, no contract at all.
     pub const NONE: &str = "none";
 }

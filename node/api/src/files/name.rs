@@ -14,8 +14,8 @@ const DEVICES: [&str; 6] = ["con", "prn", "aux", "nul", "com", "lpt"];
 /// `.bin` behind it.
 #[must_use]
 pub fn safe_name(name: &str) -> String {
-    let (stem, ending) = split(name);
-    format!("{stem}.{}", ending.unwrap_or("bin"))
+    let (stem, extension) = split(name);
+    format!("{stem}.{}", extension.unwrap_or("bin"))
 }
 
 /// Like [`safe_name`], but a PDF always ends as one, and XML does unless its name is harmless.
@@ -28,47 +28,41 @@ pub fn safe_name_for(name: &str, bytes: &[u8]) -> String {
     }
 }
 
-/// Returns the cleaned name without its harmless ending, and that ending.
+/// Returns the cleaned name without its harmless extension, and that extension.
 fn split(name: &str) -> (String, Option<&'static str>) {
     let name = name.rsplit(['/', '\\']).next().unwrap_or_default();
-    let harmless = |(stem, ending): (_, &str)| {
-        Some((
-            stem,
-            Some(
-                ENDINGS
-                    .into_iter()
-                    .find(|known| ending.eq_ignore_ascii_case(known))?,
-            ),
-        ))
-    };
+    if let Some((stem, extension)) = name.rsplit_once('.')
+        && let Some(harmless) = ENDINGS
+            .into_iter()
+            .find(|known| extension.eq_ignore_ascii_case(known))
+    {
+        return (clean_stem(stem), Some(harmless));
+    }
+    (clean_stem(name), None)
+}
 
-    let (stem, ending) = name
-        .rsplit_once('.')
-        .and_then(harmless)
-        .unwrap_or((name, None));
-    let stem = stem.replace(
-        |letter: char| !letter.is_alphanumeric() && !" ._()".contains(letter),
-        "-",
-    );
+/// A stem that is not empty, not too long, has only visible characters, and names no device.
+fn clean_stem(stem: &str) -> String {
+    let is_allowed = |letter: char| letter.is_alphanumeric() || " ._()".contains(letter);
+    let stem = stem.replace(|letter| !is_allowed(letter), "-");
     let stem = stem[..stem.floor_char_boundary(STEM_MAX_BYTES)].trim_matches([' ', '.', '-']);
 
-    let first = stem
-        .split('.')
-        .next()
-        .unwrap_or_default()
-        .trim_end()
-        .trim_end_matches(char::is_numeric);
-    let stem = match stem {
-        "" => "file".to_owned(),
-        _ if DEVICES
-            .iter()
-            .any(|device| first.eq_ignore_ascii_case(device)) =>
-        {
-            format!("_{stem}")
-        }
-        _ => stem.to_owned(),
-    };
-    (stem, ending)
+    if stem.is_empty() {
+        "file".to_owned()
+    } else if names_device(stem) {
+        format!("_{stem}")
+    } else {
+        stem.to_owned()
+    }
+}
+
+/// Whether Windows takes this stem for a device, as it does `COM1.old`.
+fn names_device(stem: &str) -> bool {
+    let first_part = stem.split('.').next().unwrap_or_default();
+    let letters = first_part.trim_end().trim_end_matches(char::is_numeric);
+    DEVICES
+        .iter()
+        .any(|device| letters.eq_ignore_ascii_case(device))
 }
 
 #[cfg(test)]

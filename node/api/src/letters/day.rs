@@ -36,11 +36,10 @@ impl Day {
         Self(moment.to_zoned_datetime(TimeZone::system()).date())
     }
 
+    /// The day that is `days` later, or earlier if that is negative.
     pub fn plus(self, days: i64) -> Self {
-        Self(
-            self.0
-                .saturating_add(jiff::SignedDuration::from_hours(24 * days)),
-        )
+        let span = jiff::SignedDuration::from_hours(24 * days);
+        Self(self.0.saturating_add(span))
     }
 
     pub const fn date(self) -> Date {

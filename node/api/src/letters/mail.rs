@@ -35,6 +35,7 @@ impl Share {
 /// The most mails that Allod sends for one request: its three letters, and a few that came back.
 pub const MAILINGS_MAX: usize = 10;
 
+/// The day of a time in RFC 3339.
 fn day(at: &str) -> Day {
     parse_rfc3339(at).map(Day::of).unwrap_or_default()
 }
@@ -191,8 +192,11 @@ impl Proceeding {
         let is_proof = |reply: &LetterReply| {
             reply.sure && reply.kind == ReplyKind::Reply && reply.at >= mailing.at
         };
-        self.mailing()
-            .is_some_and(|last| last.message_id == mailing.message_id)
+
+        let is_last_mailing = self
+            .mailing()
+            .is_some_and(|last| last.message_id == mailing.message_id);
+        is_last_mailing
             && self.steps.last().is_some_and(is_mailed)
             && bounced_on.since(mailing.day()) <= BOUNCE_WITHIN_DAYS
             && !self.replies.iter().any(is_proof)
@@ -200,7 +204,7 @@ impl Proceeding {
 
     /// The replies in the order of their arrival.
     pub fn arrived(&self) -> Vec<&LetterReply> {
-        let mut replies = Vec::from_iter(&self.replies);
+        let mut replies: Vec<_> = self.replies.iter().collect();
         replies.sort_by_key(|reply| &reply.at);
         replies
     }
@@ -209,6 +213,7 @@ impl Proceeding {
         self.replies.iter().find(|reply| reply.reply == id)
     }
 
+    /// Whether the person has filed this reply as an answer.
     pub fn has_filed(&self, reply: &LetterReply) -> bool {
         self.steps.iter().any(|step| step.reply == reply.reply)
     }
@@ -247,22 +252,20 @@ impl Proceeding {
 
     /// The mailing that went out after this bounce, if there is one.
     pub fn resent(&self, bounce: &LetterReply) -> Option<&Mailing> {
-        let is_it = |mailing: &Mailing| {
+        let is_bounced = |mailing: &Mailing| {
             mailing.outcome == MailingOutcome::Bounced && mailing.to == bounce.undelivered_to
         };
-        let place = self.mailings.iter().rposition(is_it)?;
-        let letter = self.mailings[place].letter;
-        self.mailings[place..]
+        let index = self.mailings.iter().rposition(is_bounced)?;
+        let letter = self.mailings[index].letter;
+        self.mailings[index..]
             .iter()
             .find(|later| later.letter == letter && later.outcome == MailingOutcome::Sent)
     }
 
     /// Whether one more reply of this sort is kept.
     pub fn has_room_for(&self, reply: &LetterReply) -> bool {
-        self.replies
-            .iter()
-            .filter(|kept| kept.share() == reply.share())
-            .count()
-            < reply.share().most()
+        let quota = reply.share();
+        let stored = self.replies.iter().filter(|stored| stored.share() == quota);
+        stored.count() < quota.most()
     }
 }

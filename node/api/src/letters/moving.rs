@@ -96,10 +96,12 @@ impl MoveStage {
         self == Self::Waiting || self.is_on_hold()
     }
 
+    /// Whether the move waits for the person to confirm it again.
     pub fn is_on_hold(self) -> bool {
         matches!(self, Self::Restored | Self::Edited)
     }
 
+    /// Whether the new address has taken effect.
     pub fn has_moved(self) -> bool {
         matches!(self, Self::Moved | Self::Done)
     }
@@ -190,5 +192,6 @@ pub fn address_line(address: &AddressLines) -> String {
         region,
         country,
     ];
-    Vec::from_iter(lines.into_iter().filter(|line| !line.is_empty())).join(", ")
+    let lines: Vec<&str> = lines.into_iter().filter(|line| !line.is_empty()).collect();
+    lines.join(", ")
 }

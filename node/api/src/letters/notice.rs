@@ -89,6 +89,7 @@ impl ContractKind {
         }
     }
 
+    /// Its name in JSON.
     pub fn word(self) -> String {
         format!("{self:?}").to_lowercase()
     }
@@ -112,8 +113,16 @@ json_enums! {
 }
 
 impl Medium {
+    /// Its name in JSON.
     pub fn word(self) -> &'static str {
-        ["email", "post", "form", "hand", "button", "insurer"][self as usize]
+        match self {
+            Self::Email => "email",
+            Self::Post => "post",
+            Self::Form => "form",
+            Self::Hand => "hand",
+            Self::Button => "button",
+            Self::Insurer => "insurer",
+        }
     }
 
     /// Whether it is the company's cancel button, or a new insurer who gives notice.
@@ -154,10 +163,12 @@ json_enums! {
 }
 
 impl MoveRole {
+    /// Guesses a company's role from the payments between it and the person.
     pub fn of(company: &CompanyJson) -> Self {
         let Some(paid) = company.bank.as_ref().filter(|paid| !paid.is_at_a_till()) else {
             return Self::Other;
         };
+
         match company.guess.category.as_deref().unwrap_or_default() {
             _ if paid.salaries > 0 => Self::Employer,
             _ if paid.means.contains(&Means::Rent) => Self::Landlord,
@@ -172,6 +183,7 @@ impl MoveRole {
         }
     }
 
+    /// Its name in JSON.
     pub fn word(self) -> String {
         format!("{self:?}").to_lowercase()
     }

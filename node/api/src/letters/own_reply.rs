@@ -98,6 +98,7 @@ impl Proceeding {
             .chain(own.filter(|mailing| !mailing.message_id.is_empty()))
     }
 
+    /// Whether the person's own reply to this mail was sent.
     pub fn has_replied_to(&self, reply: &LetterReply) -> bool {
         self.own_replies
             .iter()
@@ -106,13 +107,13 @@ impl Proceeding {
 
     /// The person's last reply, if it bounced or may not have left, and nothing was noted since.
     pub fn lost_reply(&self) -> Option<&OwnReply> {
-        let last = self
-            .written_back()
-            .last()
-            .filter(|own| own.mailing.outcome != MailingOutcome::Sent)?;
-        self.steps
-            .iter()
-            .skip(last.after as usize)
+        let last = self.written_back().last()?;
+        if last.mailing.outcome == MailingOutcome::Sent {
+            return None;
+        }
+
+        let mut later_steps = self.steps.iter().skip(last.after as usize);
+        later_steps
             .all(|step| step.what == StepKind::Resumed)
             .then_some(last)
     }

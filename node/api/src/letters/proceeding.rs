@@ -95,6 +95,7 @@ impl Proceeding {
         }
     }
 
+    /// The last day of the cancelled contract, if the person has stated one.
     pub fn said_end(&self) -> Option<Day> {
         self.steps.iter().rev().find_map(|step| step.ends)
     }
@@ -102,7 +103,7 @@ impl Proceeding {
     /// Whether a letter to the company reveals more than the person's name and email address. Later
     /// letters quote and enclose the earlier ones, and the company's answers.
     pub fn has_values(&self) -> bool {
-        let is_told = |step: &LetterStep| {
+        let reveals_more = |step: &LetterStep| {
             let has_address = step.what != StepKind::Complaint
                 && step.letter.iter().any(|letter| letter.from.len() > 2);
             has_address || !step.text.is_empty() || !step.ground.is_empty()
@@ -110,38 +111,38 @@ impl Proceeding {
         self.right == RightWord::Rectify
             || self.notice.is_some()
             || !self.text.is_empty()
-            || self.steps.iter().any(is_told)
+            || self.steps.iter().any(reveals_more)
     }
 
     /// The letters that went out. A second `Sent` for the same letter corrects the first.
     pub fn posted(&self) -> Vec<PostedLetter<'_>> {
-        let letters = self
-            .steps
-            .iter()
-            .enumerate()
-            .filter(|(_, step)| step.what.is_letter());
-        letters
-            .filter_map(|(place, written)| {
-                Some(PostedLetter {
-                    place,
+        let mut letters = Vec::new();
+        for (index, written) in self.steps.iter().enumerate() {
+            if written.what.is_letter()
+                && let Some(sent) = self.sent(index)
+            {
+                letters.push(PostedLetter {
+                    place: index,
                     written,
-                    sent: self.sent(place)?,
-                })
-            })
-            .collect()
+                    sent,
+                });
+            }
+        }
+        letters
     }
 
     /// The step that says how the letter at this index went out, unless it came back since.
-    pub fn sent(&self, place: usize) -> Option<&LetterStep> {
-        let after = self.steps[place + 1..]
+    pub fn sent(&self, index: usize) -> Option<&LetterStep> {
+        let later_steps = self.steps[index + 1..]
             .iter()
             .take_while(|step| !step.what.is_letter());
-        let last = after
+        let last = later_steps
             .filter(|step| matches!(step.what, StepKind::Sent | StepKind::Bounced))
             .last();
         last.filter(|step| step.what == StepKind::Sent)
     }
 
+    /// The last letter of this kind that went out.
     pub fn last_posted(&self, what: StepKind) -> Option<PostedLetter<'_>> {
         self.posted()
             .into_iter()
@@ -149,13 +150,11 @@ impl Proceeding {
     }
 
     /// The copies that are enclosed with the letter at this index.
-    pub fn enclosed(&self, place: usize) -> Vec<Letter> {
-        let earlier = self
-            .posted()
+    pub fn enclosed(&self, index: usize) -> Vec<Letter> {
+        self.posted()
             .into_iter()
-            .filter(|one| one.place < place && one.written.what != StepKind::Complaint);
-        earlier
-            .filter_map(|one| one.written.letter.clone())
+            .filter(|posted| posted.place < index && posted.written.what != StepKind::Complaint)
+            .filter_map(|posted| posted.written.letter.clone())
             .collect()
     }
 
@@ -168,8 +167,8 @@ impl Proceeding {
     }
 
     /// The name of a letter's files, without the extension: the company, the day, and what it is.
-    pub fn stem(&self, place: usize) -> String {
-        let step = &self.steps[place];
+    pub fn stem(&self, index: usize) -> String {
+        let step = &self.steps[index];
         let what = if step.what == StepKind::Request {
             self.topic().to_owned()
         } else {
@@ -182,10 +181,12 @@ impl Proceeding {
         )
     }
 
+    /// The last step of this kind.
     pub fn last(&self, what: StepKind) -> Option<&LetterStep> {
         self.steps.iter().rfind(|step| step.what == what)
     }
 
+    /// The last step that is an answer, in full, in part or as a refusal.
     pub fn answer(&self) -> Option<&LetterStep> {
         self.steps.iter().rfind(|step| step.what.is_answer())
     }
@@ -196,7 +197,9 @@ impl Proceeding {
 pub struct PostedLetter<'p> {
     /// The index of `written` among the steps.
     pub place: usize,
+    /// The step at which it was written.
     pub written: &'p LetterStep,
+    /// The step at which it was sent.
     pub sent: &'p LetterStep,
 }
 
@@ -226,6 +229,7 @@ json_enums! {
 }
 
 impl StepKind {
+    /// Its name in JSON.
     pub fn word(self) -> String {
         format!("{self:?}").to_lowercase()
     }

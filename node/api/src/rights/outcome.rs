@@ -43,42 +43,46 @@ json_structs! {
 }
 
 impl RightOutcomeJson {
+    /// What the answer to a request did. `copies_remain` says that the company has not yet
+    /// confirmed the purge of the copies that an erasure gave back.
     pub fn of(request: &rights::Request, transfer: Option<Transfer>, copies_remain: bool) -> Self {
-        let proof_until = request.proof_until().map(Time);
         let covered = request.covered.clone().unwrap_or_default();
-        let transfer = transfer.map(Word::Known);
-        let systems = convert_all(&covered.systems);
-        let plain = Self {
-            transfer,
-            proof_until,
-            systems,
+        let mut json = Self {
+            transfer: transfer.map(Word::Known),
+            proof_until: request.proof_until().map(Time),
+            systems: convert_all(&covered.systems),
             copies_remain,
             ..Self::default()
         };
-
         let Some(Outcome {
             done, kept, until, ..
         }) = &request.outcome
         else {
-            return plain;
+            return json;
         };
+        json.kept = Some(convert_all(kept));
+        json.kept_until = until.map(Time);
+
+        // Copies that were given back count as erased once their purge is confirmed.
+        let mut purged = Vec::new();
+        if !copies_remain {
+            purged = covered.given_back;
+        } else if !covered.given_back.is_empty() {
+            json.given_back = Some(convert_all(&covered.given_back));
+        }
 
         let right = request.body.right;
-        let (awaited, dropped): (Vec<_>, Vec<_>) =
-            covered.given_back.into_iter().partition(|_| copies_remain);
-        Self {
-            records: right
-                .brings_records()
-                .then(|| done.iter().map(|tally| u64::from(tally.records)).sum()),
-            given: right.brings_records().then(|| convert_all(done)),
-            erased: (right == Right::Erase)
-                .then(|| convert_all(&[&done[..], &dropped[..]].concat())),
-            given_back: (!awaited.is_empty()).then(|| convert_all(&awaited)),
-            corrected: (right == Right::Rectify).then(|| convert_all(done)),
-            kept: Some(convert_all(kept)),
-            kept_until: until.map(Time),
-            ..plain
+        if right.brings_records() {
+            json.records = Some(done.iter().map(|tally| u64::from(tally.records)).sum());
+            json.given = Some(convert_all(done));
         }
+        if right == Right::Erase {
+            json.erased = Some(convert_all(done.iter().chain(&purged)));
+        }
+        if right == Right::Rectify {
+            json.corrected = Some(convert_all(done));
+        }
+        json
     }
 
     /// Returns the lists that are present, each with the message id of its heading.
@@ -130,8 +134,15 @@ json_structs! {
 impl SystemPartJson {
     /// Each kind that it gave or removed, with the id of its sentence.
     pub fn done(&self) -> impl Iterator<Item = (&'static str, &KindCountJson)> {
-        let given = self.given.iter().map(|one| ("rights-system-given", one));
-        given.chain(self.erased.iter().map(|one| ("rights-system-gone", one)))
+        let given = self
+            .given
+            .iter()
+            .map(|count| ("rights-system-given", count));
+        given.chain(
+            self.erased
+                .iter()
+                .map(|count| ("rights-system-gone", count)),
+        )
     }
 
     pub fn is_empty(&self) -> bool {
@@ -150,11 +161,11 @@ impl From<&SystemOutcome> for SystemPartJson {
                 .collect()
         };
 
-        let kept = system.kept.iter().map(|one| KindKeptJson {
-            kind: one.kind.to_string(),
-            records: one.records,
-            until: one.until.map(known_time),
-            ground: one.ground.clone(),
+        let kept = system.kept.iter().map(|retained| KindKeptJson {
+            kind: retained.kind.to_string(),
+            records: retained.records,
+            until: retained.until.map(known_time),
+            ground: retained.ground.clone(),
         });
         let given = counts(&system.given);
         let erased = counts(&system.erased);
@@ -278,14 +289,12 @@ impl EvidenceJson {
             SameWord::Name => "rights-same-name",
             SameWord::PartOfName => "rights-same-part-of-name",
         };
-        [
-            same,
-            if self.own_word {
-                "rights-by-own-word"
-            } else {
-                "rights-by-our-records"
-            },
-        ]
+        let source = if self.own_word {
+            "rights-by-own-word"
+        } else {
+            "rights-by-our-records"
+        };
+        [same, source]
     }
 }
 
@@ -321,16 +330,17 @@ pub fn is_annex(kind: &str) -> bool {
 pub fn lendable(mut values: Vec<FieldJson>) -> Vec<FieldJson> {
     let concluded: BTreeSet<String> = values
         .iter()
-        .filter_map(|one| one.path.strip_suffix(CONCLUDED))
+        .filter_map(|value| value.path.strip_suffix(CONCLUDED))
         .map(str::to_owned)
         .collect();
-    values.retain(|one| {
-        let mut parts = one.path.splitn(3, '/');
+
+    values.retain(|value| {
+        let mut parts = value.path.splitn(3, '/');
         let kind = parts.next().unwrap_or_default();
         let field = parts.nth(1).unwrap_or_default();
         !is_annex(kind)
             && !["their_id", THEIR_LABELS].contains(&field)
-            && !concluded.contains(one.path.trim_end_matches(CONCLUDED))
+            && !concluded.contains(value.path.trim_end_matches(CONCLUDED))
     });
     values
 }

@@ -27,50 +27,52 @@ const CARD: &str = "vcard_version";
 
 /// Finds a similar value, if there is one, for each field of an open ask to us that has no value.
 pub async fn find(api: &Api, ask: &AskView, values: &[FieldView]) -> Reply<Vec<AlikeJson>> {
-    let has_value = |selector: &Selector| {
-        values
-            .iter()
-            .any(|value| value.selector.as_ref() == Some(selector))
-    };
     let mut found = Vec::new();
-    for (selector, _) in ask
-        .selectors
-        .iter()
-        .filter(|(selector, _)| !has_value(selector))
-    {
-        let Selector::Field(field) = selector else {
-            continue;
-        };
-
-        let candidates = candidates(api, field).await?;
-        if candidates.is_empty() {
-            continue;
-        }
-
-        let fields = api.output(command::Get::new(candidates, None)).await?;
-        let is_empty = |field: &FieldView| field.value.to_string().trim().is_empty();
-        let typed = fields
+    for (selector, _) in &ask.selectors {
+        let has_value = values
             .iter()
-            .filter(|field| field.source == SOURCE_TYPED && !is_empty(field));
-        let best = typed.min_by_key(|alike| match alike.path.parse::<FieldPath>() {
-            Ok(alike) if alike.record == field.record => 0,
-            Ok(alike) if ALSO_ME.contains(&alike.record.id.as_str()) => 1,
-            _ => 2,
-        });
-
-        found.extend(best.map(|best| AlikeJson {
-            selector: field.to_string(),
-            path: best.path.clone(),
-            value: json::to_json(&best.value),
-            r#type: best.value.kind_of().into(),
-        }));
+            .any(|value| value.selector.as_ref() == Some(selector));
+        if !has_value && let Selector::Field(missing) = selector {
+            found.extend(find_best(api, missing).await?);
+        }
     }
     Ok(found)
 }
 
-/// Returns the fields that mean the same as `wanted`, in records of the same kind.
-async fn candidates(api: &Api, wanted: &FieldPath) -> Reply<Vec<Path>> {
-    let kind = &wanted.record.kind;
+/// Finds the hand-typed value that most likely stands for the `missing` field.
+async fn find_best(api: &Api, missing: &FieldPath) -> Reply<Option<AlikeJson>> {
+    let candidates = candidates(api, missing).await?;
+    if candidates.is_empty() {
+        return Ok(None);
+    }
+
+    let fields = api.output(command::Get::new(candidates, None)).await?;
+    let is_empty = |field: &FieldView| field.value.to_string().trim().is_empty();
+    let best = fields
+        .iter()
+        .filter(|field| field.source == SOURCE_TYPED && !is_empty(field))
+        .min_by_key(|field| distance(field, missing));
+
+    Ok(best.map(|best| AlikeJson {
+        selector: missing.to_string(),
+        path: best.path.clone(),
+        value: json::to_json(&best.value),
+        r#type: best.value.kind_of().into(),
+    }))
+}
+
+/// Ranks a candidate: the same record is closest, then another record about the person.
+fn distance(candidate: &FieldView, missing: &FieldPath) -> u8 {
+    match candidate.path.parse::<FieldPath>() {
+        Ok(path) if path.record == missing.record => 0,
+        Ok(path) if ALSO_ME.contains(&path.record.id.as_str()) => 1,
+        _ => 2,
+    }
+}
+
+/// Returns the fields that mean the same as `missing`, in records of the same kind.
+async fn candidates(api: &Api, missing: &FieldPath) -> Reply<Vec<Path>> {
+    let kind = &missing.record.kind;
     let Some(schema) = Schema::of(kind) else {
         return Ok(Vec::new());
     };
@@ -86,18 +88,20 @@ async fn candidates(api: &Api, wanted: &FieldPath) -> Reply<Vec<Path>> {
             page,
         };
         let listing = api.output(list).await?;
-        for record in listing
-            .items
-            .iter()
-            .filter(|record| !record.fields.iter().any(|field| field == CARD))
-        {
-            let paths = record
-                .fields
-                .iter()
-                .filter_map(|field| format!("{}/{field}", record.id).parse::<FieldPath>().ok());
-            let alike =
-                paths.filter(|path| path != wanted && schema.is_called(&wanted.field, &path.field));
-            candidates.extend(alike.map(Path::Field));
+
+        for record in &listing.items {
+            let is_imported_card = record.fields.iter().any(|field| field == CARD);
+            if is_imported_card {
+                continue;
+            }
+            for field in &record.fields {
+                if let Ok(path) = format!("{}/{field}", record.id).parse::<FieldPath>()
+                    && path != *missing
+                    && schema.is_called(&missing.field, &path.field)
+                {
+                    candidates.push(Path::Field(path));
+                }
+            }
         }
 
         after = listing.next;

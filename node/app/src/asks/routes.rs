@@ -36,6 +36,7 @@ pub fn routes() -> Routes {
     )
 }
 
+/// Handles `POST /v1/asks`.
 async fn ask(api: Api, request: SendAsk) -> Reply<AskedJson> {
     let SendAsk {
         peer,
@@ -63,29 +64,19 @@ async fn ask(api: Api, request: SendAsk) -> Reply<AskedJson> {
     send(&api, peer, *read_planned_ask(planned)?).await
 }
 
-async fn asks(
-    api: Api,
-    ListAsks {
-        direction,
-        open: only_open,
-        limit,
-        after,
-    }: ListAsks,
-) -> Reply<Items<AskJson>> {
-    let page = page(limit, after)?;
+/// Handles `GET /v1/asks`.
+async fn asks(api: Api, request: ListAsks) -> Reply<Items<AskJson>> {
+    let direction = request.direction;
+    let only_open = request.open;
+    let page = page(request.limit, request.after)?;
+
     #[cfg(not(target_arch = "wasm32"))]
     if api.is_company() {
-        return Ok(Items::of(
-            crate::listings::page(
-                &api,
-                view::stepwise::Asks {
-                    direction,
-                    only_open,
-                },
-                page,
-            )
-            .await?,
-        ));
+        let listing = view::stepwise::Asks {
+            direction,
+            only_open,
+        };
+        return Ok(Items::of(crate::listings::page(&api, listing, page).await?));
     }
 
     api.answer(view::Asks {
@@ -110,10 +101,8 @@ pub async fn send(api: &Api, peer: String, ask: Asking) -> Reply<AskedJson> {
         terms,
     } = ask;
 
-    let until = until
-        .into_iter()
-        .chain(lasts.map(|lasts| api.now().after(lasts)))
-        .min();
+    let end_of_duration = lasts.map(|lasts| api.now().after(lasts));
+    let until = [until, end_of_duration].into_iter().flatten().min();
     let lending = Lending {
         peer,
         selectors: required,
@@ -132,32 +121,32 @@ pub async fn send(api: &Api, peer: String, ask: Asking) -> Reply<AskedJson> {
     .await
 }
 
+/// Handles `GET /v1/asks/{id}`.
 async fn ask_detail(api: Api, ShowAsk { id }: ShowAsk) -> Reply<AskDetailJson> {
     let (ask, mut values) = api.output(view::AskDetail { ask: id }).await?;
     let flags = AskFlagJson::of(api.output(FlagsOf(ask.ask.clone())).await?);
-    let waits = ask.direction == AskDirection::In && ask.state == AskState::Open;
-    if waits && let Some(preview) = api.host.hooks.preview {
-        let asked = Vec::from_iter(ask.selectors.iter().map(|(selector, _)| selector.clone()));
-        preview(&api, command::Missing::Skipped, &asked, &mut values).await?;
-    }
 
-    let under = if waits {
-        terms::choice_for(&api, &ask.ask).await
-    } else {
-        None
-    };
-    let alike = if waits {
-        alike::find(&api, &ask, &values).await?
-    } else {
-        Vec::new()
-    };
-    let values = convert_all(values);
+    let mut terms_choice = None;
+    let mut alike = Vec::new();
+    let awaits_our_answer = ask.direction == AskDirection::In && ask.state == AskState::Open;
+    if awaits_our_answer {
+        if let Some(preview) = api.host.hooks.preview {
+            let asked: Vec<_> = ask
+                .selectors
+                .iter()
+                .map(|(selector, _)| selector.clone())
+                .collect();
+            preview(&api, command::Missing::Skipped, &asked, &mut values).await?;
+        }
+        terms_choice = terms::choice_for(&api, &ask.ask).await;
+        alike = alike::find(&api, &ask, &values).await?;
+    }
 
     let mut detail = AskDetailJson {
         ask: ask.clone().into(),
-        values,
+        values: convert_all(values),
         flags,
-        under,
+        under: terms_choice,
         alike,
         agent: None,
     };
@@ -168,6 +157,7 @@ async fn ask_detail(api: Api, ShowAsk { id }: ShowAsk) -> Reply<AskDetailJson> {
     Ok(detail)
 }
 
+/// Handles `POST /v1/asks/{id}/answer`.
 async fn answer(
     api: Api,
     proved: Option<axum::Extension<Proved>>,
@@ -181,15 +171,15 @@ async fn answer(
     }
 
     let until = read_optional_time(&request.until)?;
-    let mode = request.mode.as_deref().map(read_mode).transpose()?;
+    let mode = request.mode.as_ref().map(read_mode).transpose()?;
     let only = match request.only {
         Some(only) => selectors(&only)?,
         None => {
             let (ask, _) = api.output(view::AskDetail { ask: id.clone() }).await?;
             ask.selectors
                 .into_iter()
-                .map(|asked| asked.0)
-                .filter(|one| !one.is_delicate())
+                .map(|(selector, _)| selector)
+                .filter(|selector| !selector.is_delicate())
                 .collect()
         }
     };
@@ -199,20 +189,14 @@ async fn answer(
         return Err(bad_parameter("only", "names nothing"));
     }
 
-    let lend = || command::AnswerAsk {
+    let make_command = || command::AnswerAsk {
         ask: id.clone(),
         only: only.clone(),
         until,
         mode,
         terms: request.terms.clone(),
     };
-    Ok(terms::lend(
-        &api,
-        Loan::Asked(id.clone()),
-        request.terms.clone(),
-        &only,
-        lend,
-    )
-    .await?
-    .into())
+    let loan = Loan::Asked(id.clone());
+    let granted = terms::lend(&api, loan, request.terms.clone(), &only, make_command).await?;
+    Ok(granted.into())
 }

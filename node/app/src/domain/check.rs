@@ -14,7 +14,7 @@ use crate::server::{Api, Reply};
 
 /// The wait after the start, when the network may not be up, and while the node is locked.
 const LATER: Duration = Duration::from_secs(60);
-/// The wait after the start before a look for a restore's key. A phone's app may be open for less
+/// The wait after the start before a restore's key is checked. A phone's app may be open for less
 /// than a minute.
 const SOON: Duration = Duration::from_secs(5);
 /// Timers pause while the computer sleeps, so no wait is longer than this.
@@ -28,33 +28,38 @@ pub async fn run(api: &Api, check: Check) -> Reply<()> {
 
 /// Runs the checks that are due, one at a time, until the node stops.
 pub async fn keep_checking(api: Api) {
-    let event_buffer = api.event_buffer();
-    let checking = async {
-        let mut seen = 0;
-        let mut wait = LATER;
-        loop {
-            tokio::select! {
-                _ = event_buffer.next_of("domain_named", seen) => {}
-                _ = event_buffer.next_of("peer_unreached", seen) => {}
-                () = api.system().sleep(wait) => {}
-            }
-            seen = event_buffer.newest();
-            wait = match api.output(Due(None)).await {
-                Ok(Some(check)) if check.wait.is_zero() => {
-                    run(&api, check).await.map_or(LATER, |()| Duration::ZERO)
-                }
-                Ok(check) => check.map_or(WAIT_MAX, |check| check.wait.min(WAIT_MAX)),
-                Err(_) => LATER,
-            };
-        }
-    };
-
     let both = async {
-        tokio::join!(checking, keep_looking(&api));
+        tokio::join!(check_claims_forever(&api), keep_looking(&api));
     };
     api.until_stopped(both).await;
 }
 
+/// Checks the claims of domains when they are due, one at a time.
+async fn check_claims_forever(api: &Api) {
+    let event_buffer = api.event_buffer();
+    let mut last_event = 0;
+    let mut wait = LATER;
+    loop {
+        tokio::select! {
+            _ = event_buffer.next_of("domain_named", last_event) => {}
+            _ = event_buffer.next_of("peer_unreached", last_event) => {}
+            () = api.system().sleep(wait) => {}
+        }
+        last_event = event_buffer.newest();
+
+        wait = match api.output(Due(None)).await {
+            Ok(Some(check)) if check.wait.is_zero() => match run(api, check).await {
+                Ok(()) => Duration::ZERO,
+                Err(_) => LATER,
+            },
+            Ok(Some(check)) => check.wait.min(WAIT_MAX),
+            Ok(None) => WAIT_MAX,
+            Err(_) => LATER,
+        };
+    }
+}
+
+/// Fetches the keys of restores that a domain names, and stores the result.
 async fn look_for(api: &Api, look: Look) -> Reply<()> {
     let named = fetch_restores(api.system().environment(), &look.domain).await;
     api.run(Looked { look, named }).await.map(drop)
@@ -63,19 +68,22 @@ async fn look_for(api: &Api, look: Look) -> Reply<()> {
 /// Looks for the keys of restores when they are due, one at a time.
 async fn keep_looking(api: &Api) {
     let event_buffer = api.event_buffer();
-    let mut seen = 0;
+    let mut last_event = 0;
     let mut wait = SOON;
     loop {
         tokio::select! {
-            _ = event_buffer.next_of("restore_signed", seen) => {}
+            _ = event_buffer.next_of("restore_signed", last_event) => {}
             () = api.system().sleep(wait) => {}
         }
-        seen = event_buffer.newest();
+        last_event = event_buffer.newest();
+
         wait = match api.output(restore_key::Due).await {
-            Ok(Some(look)) if look.wait.is_zero() => {
-                look_for(api, look).await.map_or(LATER, |()| Duration::ZERO)
-            }
-            Ok(look) => look.map_or(WAIT_MAX, |look| look.wait),
+            Ok(Some(look)) if look.wait.is_zero() => match look_for(api, look).await {
+                Ok(()) => Duration::ZERO,
+                Err(_) => LATER,
+            },
+            Ok(Some(look)) => look.wait,
+            Ok(None) => WAIT_MAX,
             Err(_) => LATER,
         };
     }

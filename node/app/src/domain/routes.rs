@@ -13,18 +13,17 @@ pub fn routes() -> Routes {
     routes!("domain", [lost_domains, check_domain])
 }
 
+/// Handles `GET /v1/domain/lost`.
 async fn lost_domains(api: Api, _: ListLostDomains) -> Reply<Items<LostDomainJson>> {
-    let lost = api
-        .output(Lost)
-        .await?
-        .into_iter()
-        .map(|(peer, domain)| LostDomainJson {
-            peer,
-            domain: domain_json(domain),
-        });
-    Ok(lost.collect())
+    let lost = api.output(Lost).await?;
+    let items = lost.into_iter().map(|(peer, domain)| LostDomainJson {
+        peer,
+        domain: domain_json(domain),
+    });
+    Ok(items.collect())
 }
 
+/// Handles `POST /v1/peers/{name}/check`.
 async fn check_domain(api: Api, CheckDomain { name }: CheckDomain) -> Reply<PeerJson> {
     if let Some(due) = api.output(Due(Some(name.clone()))).await? {
         check::run(&api, due).await?;

@@ -1,4 +1,4 @@
-//! The routes `/v1/files`, which store a file of a company's answer and hand any stored file back.
+//! The routes `/v1/files`, which store a file of a company's answer and download any stored file.
 
 use allod_api::{
     DownloadFile, FILE_NAME_HEADER, INVOICE_KIND, StoredFileJson, UploadFile, safe_name_for,
@@ -28,12 +28,14 @@ pub fn routes() -> Routes {
     routes!("records", [keep_answer_file, stored_file])
 }
 
+/// Handles `POST /v1/files`.
 async fn keep_answer_file(api: Api, file: Whole, request: UploadFile) -> Reply<StoredFileJson> {
     Ok(StoredFileJson {
         record: store::put_answer(&api, &request.name, file.as_ref()).await?,
     })
 }
 
+/// Handles `GET /v1/files/{id}`.
 async fn stored_file(api: Api, DownloadFile { id: fingerprint }: DownloadFile) -> Reply<Response> {
     if fingerprint.starts_with(gift::ID_PREFIX) {
         return invoice_original(&api, &fingerprint).await;
@@ -63,42 +65,35 @@ async fn invoice_original(api: &Api, id: &str) -> Reply<Response> {
     let fields = api
         .output(command::Get::new(vec![path(&record)?], None))
         .await?;
-    let value = |name| {
+    let value_of = |name| {
         fields
             .iter()
             .find(|field| field.path == format!("{record}/{name}"))
             .map(|field| &field.value)
     };
 
-    let piece = |name| {
-        if let Value::Scalar(Scalar::Bytes(bytes)) = value(name)? {
-            Some(&bytes[..])
-        } else {
-            None
-        }
-    };
-    let bytes = Vec::from_iter(ORIGINAL_FIELDS.into_iter().map_while(piece)).concat();
+    let mut bytes = Vec::new();
+    for field in ORIGINAL_FIELDS {
+        let Some(Value::Scalar(Scalar::Bytes(part))) = value_of(field) else {
+            break;
+        };
+        bytes.extend_from_slice(part);
+    }
     if bytes.is_empty() {
         return Err(NodeRefusal::NoFile {}.into());
     }
 
-    let name = value("file_name")
+    // The company chose the name, and must not choose an extension that makes it a program.
+    let name = value_of("file_name")
         .ok_or(NodeRefusal::NoFile {})?
         .to_string();
-
-    // The shop chose the name, and must not choose an ending that makes it a program.
     let stem = name.rsplit_once('.').map_or(&*name, |(stem, _)| stem);
-    let name = safe_name_for(
-        &format!(
-            "{stem}.{}",
-            if paper::is_pdf(&bytes) { "pdf" } else { "xml" }
-        ),
-        &bytes,
-    );
+    let extension = if paper::is_pdf(&bytes) { "pdf" } else { "xml" };
+    let name = safe_name_for(&format!("{stem}.{extension}"), &bytes);
     Ok((headers(&name, bytes.len() as u64), bytes).into_response())
 }
 
-/// A stranger wrote the file, so no browser may show it.
+/// The headers of a download. A stranger wrote the file, so no browser may show it.
 fn headers(name: &str, size_bytes: u64) -> [(&'static str, String); 5] {
     [
         ("content-type", "application/octet-stream".to_owned()),

@@ -40,6 +40,7 @@ const PAUSE: Duration = Duration::from_secs(10);
 /// erased.
 const PAUSE_MAX: Duration = Duration::from_secs(600);
 
+/// What writers of files share with the task that removes unnamed ones.
 #[derive(Default)]
 struct Cleanup {
     /// The files whose records may not be written yet. The lock is held while a file is written or
@@ -88,12 +89,13 @@ pub async fn put(api: &Api, name: &str, bytes: &[u8]) -> Reply<StoredFile> {
     let mut protected = cleanup.protected.lock().await;
     protected.push(Arc::downgrade(&protection));
 
-    let kept = StoredFile {
+    let stored = StoredFile {
         fingerprint: file.fingerprint.clone(),
         bytes: file.size_bytes,
         _protection: protection,
         cleanup: Arc::clone(&cleanup),
     };
+
     if find(api, &file.fingerprint).await?.is_none() {
         let mut parts = bytes.chunks(PART_BYTES);
         for number in 0..file.parts() {
@@ -103,18 +105,20 @@ pub async fn put(api: &Api, name: &str, bytes: &[u8]) -> Reply<StoredFile> {
                 .await?;
         }
     }
-    Ok(kept)
+    Ok(stored)
 }
 
 /// Stores a file of a company's answer with a record that names it, and returns that record.
 pub async fn put_answer(api: &Api, name: &str, bytes: &[u8]) -> Reply<String> {
-    let kept = put(api, name, bytes).await?;
-    let record = format!("{ANSWER_FILE_KIND}/{}", &kept.fingerprint[..32]);
+    let stored = put(api, name, bytes).await?;
+    let record = format!("{ANSWER_FILE_KIND}/{}", &stored.fingerprint[..32]);
+
     let fields = [
         ("name", Value::text(safe_name_for(name, bytes))),
-        (ORIGINAL, Value::text(&kept.fingerprint)),
-        ("bytes", Value::Scalar(Scalar::Integer(kept.bytes.into()))),
+        (ORIGINAL, Value::text(&stored.fingerprint)),
+        ("bytes", Value::Scalar(Scalar::Integer(stored.bytes.into()))),
     ];
+
     let mut items = Vec::new();
     for (field, value) in fields {
         let path = field_path(&format!("{record}/{field}"))?;
@@ -140,12 +144,13 @@ pub async fn find(api: &Api, fingerprint: &str) -> Reply<Option<File>> {
     api.step(move |tx| Ok(files::find(tx, &fingerprint)?)).await
 }
 
+/// Reads one part of a stored file. Parts are numbered from 0.
 pub(super) async fn part(api: &Api, fingerprint: &str, number: u32) -> Reply<Zeroizing<Vec<u8>>> {
     let fingerprint = fingerprint.to_owned();
-    Ok(api
+    let part = api
         .step(move |tx| Ok(files::read(tx, &fingerprint, number)?))
-        .await?
-        .ok_or(NodeRefusal::NoFile {})?)
+        .await?;
+    Ok(part.ok_or(NodeRefusal::NoFile {})?)
 }
 
 /// The whole of a stored file.
@@ -162,9 +167,8 @@ pub async fn read(api: &Api, fingerprint: &str) -> Reply<Vec<u8>> {
 
 /// Whether a record names this file, even if it is not stored.
 pub async fn is_named(api: &Api, fingerprint: &str) -> Reply<bool> {
-    Ok(unnamed(api, BTreeSet::from([fingerprint.to_owned()]))
-        .await?
-        .is_empty())
+    let unnamed = unnamed(api, BTreeSet::from([fingerprint.to_owned()])).await?;
+    Ok(unnamed.is_empty())
 }
 
 /// Returns those of these fingerprints that no record names.
@@ -178,6 +182,7 @@ async fn unnamed(api: &Api, mut fingerprints: BTreeSet<String>) -> Reply<BTreeSe
                 after,
             };
             let named = api.step(move |tx| files::named(tx, &kind, &page)).await?;
+
             for fingerprint in &named.items {
                 fingerprints.remove(fingerprint);
             }
@@ -197,6 +202,7 @@ pub async fn remove_unnamed(api: &Api) -> Reply<()> {
     // This is taken before any record is read, since a file loses its protection only after its
     // record is written.
     let spared: Vec<Arc<str>> = protected.iter().filter_map(Weak::upgrade).collect();
+
     let mut stored: Vec<String> = Vec::new();
     loop {
         let after = stored.last().cloned();
@@ -234,7 +240,7 @@ pub fn wake(api: &Api) {
 /// Removes unnamed files until the node stops.
 pub async fn keep_tidy(api: Api) {
     let cleanup = api.kept::<Cleanup>();
-    let tidying = async {
+    let cleaning = async {
         loop {
             match remove_unnamed(&api).await {
                 Ok(()) => api.system().sleep(PAUSE).await,
@@ -248,5 +254,5 @@ pub async fn keep_tidy(api: Api) {
                 .await;
         }
     };
-    api.until_stopped(tidying).await;
+    api.until_stopped(cleaning).await;
 }

@@ -38,33 +38,41 @@ pub async fn merge(
         return Ok(None);
     }
 
-    let turn = Arc::clone(&api.kept::<MergeLock>().0).lock_owned().await;
-    let left = with_index(api, |index| {
+    let guard = Arc::clone(&api.kept::<MergeLock>().0).lock_owned().await;
+    let stored = load_stored_series(api).await?;
+
+    let imported = std::mem::take(&mut file.records);
+    let name = name.to_owned();
+    let merged = blocking(move || {
+        // The samples were held three times, and the store is about to need memory.
+        let merged = health::merge(imported, stored).inspect(|_| give_back_memory());
+        merged.map_err(|why| Failure::stopped(why, &name))
+    });
+    let (records, skipped) = merged.await?;
+
+    file.records = records;
+    file.skipped.splice(..0, skipped);
+    Ok(Some(guard))
+}
+
+/// Loads all health records with their samples, in short steps.
+async fn load_stored_series(api: &Api) -> Reply<Vec<Series>> {
+    let paths = with_index(api, |index| {
         let mut paths = Vec::new();
         index.each(KIND, &mut |row| {
             paths.extend(format!("{KIND}/{}", row.id).parse::<RecordPath>())
         });
         paths
     });
-    let mut load = Load {
-        left: left.await?,
+
+    let mut loader = Load {
+        left: paths.await?,
         stored: Vec::new(),
     };
-    while !load.left.is_empty() {
-        load = api.step(|tx| load.next_step(tx)).await?;
+    while !loader.left.is_empty() {
+        loader = api.step(|tx| loader.next_step(tx)).await?;
     }
-
-    let read = std::mem::take(&mut file.records);
-    let name = name.to_owned();
-    let merged = blocking(move || {
-        // The samples were held three times, and the store is about to need room.
-        let merged = health::merge(read, load.stored).inspect(|_| give_back_memory());
-        merged.map_err(|why| Failure::stopped(why, &name))
-    });
-    let (records, skipped) = merged.await?;
-    file.records = records;
-    file.skipped.splice(..0, skipped);
-    Ok(Some(turn))
+    Ok(loader.stored)
 }
 
 /// Reads some of the stored records with their samples, which the index does not hold.
@@ -76,12 +84,14 @@ struct Load {
 impl Load {
     fn next_step(mut self, tx: &mut Tx<'_>) -> StepResult<Self> {
         let start = self.left.len().saturating_sub(LOADED_PER_STEP);
-        let read = scan::these(tx, &self.left[start..], &mut |record: &Scanned<'_>| {
-            let field =
-                |name: &str| Some(&*record.fields.iter().find(|field| field.name == name)?.value);
-            self.stored.extend(Series::of_record(record.id, field));
+        let loaded = scan::these(tx, &self.left[start..], &mut |record: &Scanned<'_>| {
+            let value_of = |name: &str| {
+                let field = record.fields.iter().find(|field| field.name == name)?;
+                Some(&*field.value)
+            };
+            self.stored.extend(Series::of_record(record.id, value_of));
         })?;
-        self.left.drain(start..start + read);
+        self.left.drain(start..start + loaded);
         Ok(self)
     }
 }

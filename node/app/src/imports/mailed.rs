@@ -1,4 +1,5 @@
-//! Notes which imports a mailbox made. The person never started them, and can't repeat them.
+//! Records which imports came from a mail account. The person never started them, and can't repeat
+//! them.
 //!
 //! They are known by their ids, since a file can have any name.
 
@@ -9,7 +10,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::server::{Api, Reply, rows::Row};
 
+/// The label of an import that holds bills from mails.
 pub const BILLS: &str = "bills";
+/// The label of an import that holds the senders of mails.
 pub const COMPANIES: &str = "companies";
 
 /// The whole id of each such import, with [`BILLS`] or [`COMPANIES`].
@@ -22,9 +25,12 @@ impl Row for Mailed {
     const NAME: &'static str = "imports.mailed";
 }
 
+/// Labels an import with [`BILLS`] or [`COMPANIES`], if there is an import.
 pub async fn note(api: &Api, import: Option<String>, what: &'static str) -> Reply<()> {
     api.change_row(move |mailed: &mut Mailed| {
-        mailed.0.extend(import.map(|id| (id, what.to_owned())))
+        if let Some(id) = import {
+            mailed.0.insert(id, what.to_owned());
+        }
     })
     .await
     .map(drop)

@@ -33,7 +33,7 @@ use allod_messages::{Lang, failure::facts};
 use allod_protocol::{
     model::{
         id::ImportId,
-        path::{Kind, Selector},
+        path::{FieldName, Kind, Selector},
         refusal::Refusal,
     },
     operations::import::Imports,
@@ -55,15 +55,24 @@ use crate::{
     },
 };
 
+/// The fields of a document that only the mail reader or the person may write.
+const ORIGIN_FIELDS: [&str; 5] = [
+    "received_at",
+    "sender",
+    "sender_host",
+    "mail_digest",
+    "paid_by",
+];
+
 pub fn routes() -> Routes {
     routes!("records", [import_file, imports, undo])
 }
 
 fn skipped_json(skipped: Skipped) -> SkippedJson {
-    let (place, why) =
+    let (position, why) =
         allod_messages::skipped(Lang::English, skipped.id(), &skipped.facts().into());
     SkippedJson {
-        r#where: place,
+        r#where: position,
         why,
         id: skipped.id().into(),
         facts: facts(&skipped.facts()),
@@ -71,94 +80,82 @@ fn skipped_json(skipped: Skipped) -> SkippedJson {
     }
 }
 
+/// Handles `POST /v1/import`.
 async fn import_file(api: Api, file: Whole, request: ImportFile) -> Reply<ImportedJson> {
     let ImportFile {
         from,
         about,
         number,
-        me: has_mine,
+        me: has_own_card,
         yes,
         dry_run,
         ..
     } = request;
-    let name = request.name.unwrap_or_default();
-    let name = from
-        .as_ref()
-        .map(|company| format!("{company}/{name}"))
-        .unwrap_or(name);
-    let is_exported_original = from.is_none() && export::is_original(&name);
-    let read_format = |word: String| {
-        Format::parse(&word).ok_or_else(|| bad_parameter("format", "is none that can be read"))
+    let file_name = request.name.unwrap_or_default();
+    let name = match &from {
+        Some(company) => format!("{company}/{file_name}"),
+        None => file_name,
     };
-    let format = request.format.map(read_format).transpose()?;
-    let kind = request.kind.map(|text| read_kind(&text)).transpose()?;
+    let format = request.format.as_deref().map(parse_format).transpose()?;
+    let kind = request.kind.as_deref().map(read_kind).transpose()?;
     let import = request.import.map(whole_id).transpose()?;
-    let map = request.map.map(|text| TableMap::parse(&text)).transpose();
+    let map = request.map.as_deref().map(TableMap::parse).transpose();
     let map = map.map_err(|why| NodeRefusal::ImportBadMap { why })?;
     if about.is_some() && number.is_some() {
         return Err(bad_parameter("number", "does not go with about"));
     }
 
-    let wants_reserved = has_mine || kind.as_ref().is_some_and(Kind::is_reserved);
-    let writing = Writing {
+    let writer = Writing {
         name: name.clone(),
         import,
         dry_run,
         yes,
     };
-    if is_exported_original {
-        return writing.return_original(&api, file.as_ref()).await;
+    if from.is_none() && export::is_original(&name) {
+        return writer.return_original(&api, file.as_ref()).await;
     }
-    let home = api.home().to_owned();
+
+    let wants_reserved = has_own_card || kind.as_ref().is_some_and(Kind::is_reserved);
     let has_map = map.is_some();
     // A larger file is not a paper, and is freed as soon as the child has it.
     let original = (file.as_ref().len() <= STORED_FILE_MAX_BYTES).then(|| file.clone());
-    let read = move || {
-        let maps = TableMaps::load(&home);
-        let map = map.as_ref();
-        let about = about.as_deref();
-        Ok(import::confined::read(
-            file,
-            Hints {
-                map,
-                maps: Some(&maps),
-                about,
-                ..Hints::of(&name, format, kind.as_ref())
-            },
-        )?)
+    let options = ReadOptions {
+        name,
+        format,
+        kind,
+        map,
+        about,
     };
-    let mut read = blocking(read).await?;
-    let _turn = health::merge(&api, &writing.name, &mut read).await?;
+    let mut parsed = read_in_sandbox(&api, file, options).await?;
+    let _merge_guard = health::merge(&api, &writer.name, &mut parsed).await?;
     let Imported {
         format,
         mut records,
         mut skipped,
         notes,
         shape,
-    } = read;
+    } = parsed;
     let original = if format.is_paper() { original } else { None };
     let table = match notes.table {
         Some(table) if request.ask => return Err(ImportError::Unsure(Box::new(table)).into()),
         table => table,
     };
+
     let kinds = records.kinds();
     let other_papers = originals::is_no_bill(format, &records).then_some(1);
-    // An export names its records itself, so a company could plant a rule or replace the person's
-    // own details with one.
-    if from.is_some() && (format == Format::Allod || kinds.iter().any(Kind::is_reserved)) {
-        return Err(NodeRefusal::ImportForeignExport {}.into());
-    }
-    if from.is_some() && !yes && would_leave(&api, &kinds).await? {
-        return Err(NodeRefusal::ImportWouldLeave {}.into());
+    if from.is_some() {
+        reject_foreign_export(format, &kinds)?;
+        if !yes && would_leave(&api, &kinds).await? {
+            return Err(NodeRefusal::ImportWouldLeave {}.into());
+        }
     }
     skipped.extend(leave_out_kinds(&mut records, &kinds, wants_reserved));
-    if !has_mine {
+    if !has_own_card {
         strip_origins(&mut records);
     }
-    if let Some(columns) = request
-        .ask_number
-        .then(|| number::columns(format, &records, &notes.columns))
-        .flatten()
+
+    if request.ask_number
+        && let Some(columns) = number::columns(format, &records, &notes.columns)
     {
         return Ok(ImportedJson {
             format: format.as_str().to_owned(),
@@ -172,50 +169,37 @@ async fn import_file(api: Api, file: Whole, request: ImportFile) -> Reply<Import
         None => None,
     };
 
-    let mine = match has_mine {
-        true => {
-            let card = me::own_card(format, &records, &own_details(&api).await?);
-            match card {
-                // The export of a home without own details still has its corrections, letters and
-                // rules.
-                Err(failure) if format == Format::Allod && failure.id == "node-no-own-card" => None,
-                card => Some(records.remove(card?)),
-            }
-        }
-        false => None,
+    let own_card = if has_own_card {
+        take_own_card(&api, format, &mut records).await?
+    } else {
+        None
     };
-    if !yes
-        && !request.replace
-        && let Some(refusal) = contradiction(&api, format, &records).await?
-    {
-        // Readings that contradict those of electricity are most likely those of gas.
-        let question = table
-            .as_ref()
-            .and_then(import::Understood::doubting_the_supply);
-        return Err(question.map_or(refusal.into(), |table| {
-            ImportError::Unsure(Box::new(table)).into()
-        }));
+    if !yes && !request.replace {
+        reject_contradictions(&api, format, &records, table.as_ref()).await?;
     }
+
     let imported = match original {
         Some(original) => {
-            writing
+            writer
                 .write_paper(&api, format, records, original.as_ref())
                 .await?
         }
-        None => writing.write(&api, format.as_str(), mine, records).await?,
+        None => {
+            writer
+                .write(&api, format.as_str(), own_card, records)
+                .await?
+        }
     };
-    if let (Some(table), Some(shape), false) = (&table, shape, dry_run) {
-        tables::remember(&api, shape, table, has_map, imported.import.clone()).await?;
+
+    if !dry_run {
+        if let (Some(table), Some(shape)) = (&table, shape) {
+            tables::remember(&api, shape, table, has_map, imported.import.clone()).await?;
+        }
+        if let Some(kind) = kinds.first() {
+            remember_column_titles(&api, kind, notes.columns).await?;
+        }
     }
-    if let Some(kind) = kinds.first()
-        && !dry_run
-    {
-        let titles = notes
-            .columns
-            .into_iter()
-            .map(|(title, field)| (kind.clone(), field, title.trim().to_owned()));
-        labels::remember(&api, titles.collect()).await?;
-    }
+
     let skipped = skipped
         .into_iter()
         .map(skipped_json)
@@ -230,28 +214,104 @@ async fn import_file(api: Api, file: Whole, request: ImportFile) -> Reply<Import
     })
 }
 
+fn parse_format(word: &str) -> Reply<Format> {
+    Format::parse(word).ok_or_else(|| bad_parameter("format", "is none that can be read"))
+}
+
+/// What a request says about how its file is to be read.
+struct ReadOptions {
+    name: String,
+    format: Option<Format>,
+    kind: Option<Kind>,
+    map: Option<TableMap>,
+    about: Option<String>,
+}
+
+/// Parses a file in a child process, with the maps of tables that this home remembers.
+async fn read_in_sandbox(api: &Api, file: Whole, options: ReadOptions) -> Reply<import::Encoded> {
+    let home = api.home().to_owned();
+    blocking(move || {
+        let maps = TableMaps::load(&home);
+        let hints = Hints {
+            map: options.map.as_ref(),
+            maps: Some(&maps),
+            about: options.about.as_deref(),
+            ..Hints::of(&options.name, options.format, options.kind.as_ref())
+        };
+        Ok(import::confined::read(file, hints)?)
+    })
+    .await
+}
+
+/// Refuses a company's file that is an Allod export or has reserved kinds. An export names its
+/// records itself, so the company could plant a rule or replace the person's own details.
+fn reject_foreign_export(format: Format, kinds: &BTreeSet<Kind>) -> Reply<()> {
+    if format == Format::Allod || kinds.iter().any(Kind::is_reserved) {
+        return Err(NodeRefusal::ImportForeignExport {}.into());
+    }
+    Ok(())
+}
+
+/// Removes the person's own card from `records`, and returns it.
+async fn take_own_card(
+    api: &Api,
+    format: Format,
+    records: &mut Records,
+) -> Reply<Option<command::ImportItem>> {
+    let known_details = own_details(api).await?;
+    match me::own_card(format, records, &known_details) {
+        Ok(index) => Ok(Some(records.remove(index))),
+        // The export of a home without own details still has its corrections, letters and rules.
+        Err(failure) if format == Format::Allod && failure.id == "node-no-own-card" => Ok(None),
+        Err(failure) => Err(failure),
+    }
+}
+
+/// Refuses a file that contradicts the stored values.
+async fn reject_contradictions(
+    api: &Api,
+    format: Format,
+    records: &Records,
+    table: Option<&import::Understood>,
+) -> Reply<()> {
+    let Some(refusal) = contradiction(api, format, records).await? else {
+        return Ok(());
+    };
+
+    // Readings that contradict those of electricity are most likely those of gas.
+    match table.and_then(import::Understood::doubting_the_supply) {
+        Some(question) => Err(ImportError::Unsure(Box::new(question)).into()),
+        None => Err(refusal.into()),
+    }
+}
+
+/// Stores the titles of a table's columns as the labels of the fields that they became.
+async fn remember_column_titles(
+    api: &Api,
+    kind: &Kind,
+    columns: Vec<(String, FieldName)>,
+) -> Reply<()> {
+    let titles = columns
+        .into_iter()
+        .map(|(title, field)| (kind.clone(), field, title.trim().to_owned()));
+    labels::remember(api, titles.collect()).await
+}
+
 /// Removes from a file's documents what only the mail reader or the person may say: who sent them,
 /// and that they are paid. Anybody can write these fields into a file.
 pub fn strip_origins(records: &mut Records) {
     let is_document = |kind: &Kind| [DOCUMENT_KIND, WAITING_DOCUMENT_KIND].contains(&kind.as_str());
-    if records.kinds().iter().any(is_document) {
-        let is_origin = |name: &str| {
-            [
-                "received_at",
-                "sender",
-                "sender_host",
-                "mail_digest",
-                "paid_by",
-            ]
-            .contains(&name)
-        };
-
-        records.edit(|_, item| {
-            item.fields
-                .retain(|(name, _)| !(is_document(&item.record.kind) && is_origin(name.as_str())))
-        });
-        records.retain_items(|item| !item.fields.is_empty());
+    if !records.kinds().iter().any(is_document) {
+        return;
     }
+
+    records.edit(|_, item| {
+        if is_document(&item.record.kind) {
+            item.fields
+                .retain(|(name, _)| !ORIGIN_FIELDS.contains(&name.as_str()));
+        }
+    });
+    records.retain_items(|item| !item.fields.is_empty());
 }
 
 /// Drops computed records, and those of reserved kinds unless they are wanted. Any file may be a
@@ -261,16 +321,17 @@ fn leave_out_kinds(
     kinds: &BTreeSet<Kind>,
     wants_reserved: bool,
 ) -> Vec<Skipped> {
-    let reason = |kind: &Kind| match kind.is_reserved() && !wants_reserved {
-        true => Some(Reason::Reserved {
-            kind: kind.to_string(),
-        }),
-        false => kind.is_computed().then_some(Reason::Computed {}),
-    };
-    let unwanted: Vec<(&str, Reason)> = kinds
-        .iter()
-        .filter_map(|kind| Some((kind.as_str(), reason(kind)?)))
-        .collect();
+    let mut unwanted = Vec::new();
+    for kind in kinds {
+        if kind.is_reserved() && !wants_reserved {
+            let reason = Reason::Reserved {
+                kind: kind.to_string(),
+            };
+            unwanted.push((kind.as_str(), reason));
+        } else if kind.is_computed() {
+            unwanted.push((kind.as_str(), Reason::Computed {}));
+        }
+    }
     if !unwanted.is_empty() {
         records.retain(|kind, _| unwanted.iter().all(|(other, _)| *other != kind));
     }
@@ -293,23 +354,28 @@ fn leave_out_kinds(
 /// Whether importing records of these kinds could disclose something. The engine holds back changes
 /// to lent values, but allows new values in a lent column, and changes under a suspended grant.
 pub async fn would_leave(api: &Api, kinds: &BTreeSet<Kind>) -> Reply<bool> {
-    let loans = loans(api, None).await?;
-    Ok(loans
-        .iter()
-        .filter(|loan| loan.mode != Mode::Once)
-        .any(|loan| {
-            let mut lent = loan
-                .selectors
-                .iter()
-                .filter(|lent| kinds.contains(lent.kind()) && !loan.taken_back.contains(lent));
-            match loan.state {
-                GrantState::Active => lent.any(|lent| !matches!(lent, Selector::Field(_))),
-                GrantState::Suspended => lent.next().is_some(),
-                GrantState::Revoked | GrantState::Expired => false,
-            }
-        }))
+    let grants = loans(api, None).await?;
+    Ok(grants.iter().any(|grant| discloses_imports(grant, kinds)))
 }
 
+/// Whether this grant would disclose imported records of these kinds without being held back.
+fn discloses_imports(grant: &command::GrantView, kinds: &BTreeSet<Kind>) -> bool {
+    if grant.mode == Mode::Once {
+        return false;
+    }
+
+    let mut lent = grant
+        .selectors
+        .iter()
+        .filter(|selector| kinds.contains(selector.kind()) && !grant.taken_back.contains(selector));
+    match grant.state {
+        GrantState::Active => lent.any(|selector| !matches!(selector, Selector::Field(_))),
+        GrantState::Suspended => lent.next().is_some(),
+        GrantState::Revoked | GrantState::Expired => false,
+    }
+}
+
+/// Parses the whole id of an import. A beginning of it is refused.
 pub fn whole_id(text: String) -> Reply<ImportId> {
     match ImportId::beginning(&text).and_then(|bytes| bytes.try_into().ok()) {
         Some(bytes) => Ok(ImportId::from_bytes(bytes)),
@@ -319,28 +385,29 @@ pub fn whole_id(text: String) -> Reply<ImportId> {
 
 /// Returns the fields of `contact/me`, or none if it does not exist yet.
 async fn own_details(api: &Api) -> Reply<Vec<FieldView>> {
-    match api
-        .output(command::Get::new(vec![path("contact/me")?], None))
-        .await
-    {
+    let get = command::Get::new(vec![path("contact/me")?], None);
+    match api.output(get).await {
         Err(failure) if failure.id == "no-record" => Ok(Vec::new()),
         fields => fields,
     }
 }
 
+/// Handles `GET /v1/imports`.
 async fn imports(api: Api, request: ListImports) -> Reply<Items<ImportJson>> {
-    let mut all: Items<ImportJson> = api
+    let mut listing: Items<ImportJson> = api
         .answer(Imports {
             page: page(request.limit, request.after)?,
         })
         .await?;
+
     let Mailed(mut mailed) = api.row().await?;
-    for import in &mut all.items {
+    for import in &mut listing.items {
         import.from_mailbox = mailed.remove(&import.import);
     }
-    Ok(all)
+    Ok(listing)
 }
 
+/// Handles `POST /v1/imports/{id}/undo`.
 async fn undo(api: Api, request: UndoImport) -> Reply<UndoneJson> {
     let consent = if request.yes {
         Consent::Given
@@ -350,8 +417,9 @@ async fn undo(api: Api, request: UndoImport) -> Reply<UndoneJson> {
     undo_all(&api, request.id, consent).await
 }
 
+/// Undoes an import a page at a time, and then removes what only its records needed.
 pub async fn undo_all(api: &Api, id: String, consent: Consent) -> Reply<UndoneJson> {
-    let mut all = api
+    let mut total = api
         .output(command::UndoImport {
             import: id,
             consent,
@@ -360,34 +428,34 @@ pub async fn undo_all(api: &Api, id: String, consent: Consent) -> Reply<UndoneJs
         .await?;
 
     // A new import could make the short id ambiguous between two pages.
-    let import = all.import.import.long();
-    while all.next.is_some() {
+    let import = total.import.import.long();
+    while total.next.is_some() {
         let page = api
             .output(command::UndoImport {
                 import: import.clone(),
                 consent,
-                after: all.next,
+                after: total.next,
             })
             .await?;
-        all.removed += page.removed;
-        all.restored += page.restored;
-        all.kept += page.kept;
+        total.removed += page.removed;
+        total.restored += page.restored;
+        total.kept += page.kept;
 
         hold_back(
-            &mut all.held_back,
-            &mut all.held_back_more,
+            &mut total.held_back,
+            &mut total.held_back_more,
             page.held_back,
             page.held_back_more,
         );
-        all.import = page.import;
-        all.next = page.next;
+        total.import = page.import;
+        total.next = page.next;
     }
 
     remove_traces(api, None).await?;
     // The removed values leave memory now, and not only at the next search.
     books::forget(api).await;
     tables::forget(api, import).await?;
-    Ok(all.into())
+    Ok(total.into())
 }
 
 #[cfg(test)]

@@ -47,6 +47,7 @@ pub(super) struct Replica {
     pub(super) is_tentative: bool,
 }
 
+/// An upload that a market has confirmed.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(super) struct Stored {
     pub(super) version: Version,
@@ -96,23 +97,25 @@ impl From<Version> for BackupVersion {
 }
 
 impl From<BackupVersion> for Version {
-    fn from(BackupVersion(both): BackupVersion) -> Self {
-        let half = |bits: u128| u64::try_from(bits & u128::from(u64::MAX)).expect("it was masked");
+    fn from(BackupVersion(bits): BackupVersion) -> Self {
+        let low_half =
+            |bits: u128| u64::try_from(bits & u128::from(u64::MAX)).expect("it was masked");
         Self {
-            era: half(both >> 64),
-            upload: half(both),
+            era: low_half(bits >> 64),
+            upload: low_half(bits),
         }
     }
 }
 
 impl Plan {
+    /// Loads the plan, or converts the row of an earlier release.
     pub(super) async fn load(api: &Api) -> Reply<Self> {
-        api.step(|tx| match tx.get(&Key::meta(ROW))? {
-            Some(plan) => Ok(plan),
-            None => Ok(tx
-                .get::<FormerChoice>(&Key::meta(FORMER_ROW))?
-                .map(Self::from)
-                .unwrap_or_default()),
+        api.step(|tx| {
+            if let Some(plan) = tx.get(&Key::meta(ROW))? {
+                return Ok(plan);
+            }
+            let former = tx.get::<FormerChoice>(&Key::meta(FORMER_ROW))?;
+            Ok(former.map(Self::from).unwrap_or_default())
         })
         .await
     }
@@ -121,13 +124,18 @@ impl Plan {
         api.output(Save(self.clone())).await
     }
 
-    /// The markets that should have a backup: those that she chose for it, and then `ours`, which
-    /// are all her own.
-    pub(super) fn targets(&self, ours: &[MarketUrl]) -> Vec<MarketUrl> {
+    /// The markets that should have a backup: those that the person chose for it, and then all her
+    /// own. There are none while backups are off.
+    pub(super) fn targets(&self, own_markets: &[MarketUrl]) -> Vec<MarketUrl> {
         if self.chosen.is_empty() {
             return Vec::new();
         }
-        self.chosen.iter().chain(ours).unique().cloned().collect()
+        self.chosen
+            .iter()
+            .chain(own_markets)
+            .unique()
+            .cloned()
+            .collect()
     }
 
     /// The backups that are still to be deleted.
@@ -147,23 +155,23 @@ impl Plan {
 
     /// The backup at a market, which is added if it is new.
     pub(super) fn replica(&mut self, market: &MarketUrl) -> &mut Replica {
-        let place = self
+        let known = self
             .replicas
             .iter()
-            .position(|replica| replica.market == *market)
-            .unwrap_or_else(|| {
-                let version = Version::first(self.since);
-                let market = market.clone();
-                self.replicas.push(Replica {
-                    market,
-                    version,
-                    stored: None,
-                    too_large: None,
-                    is_tentative: false,
-                });
-                self.replicas.len() - 1
-            });
-        &mut self.replicas[place]
+            .position(|replica| replica.market == *market);
+        if let Some(index) = known {
+            return &mut self.replicas[index];
+        }
+
+        let index = self.replicas.len();
+        self.replicas.push(Replica {
+            market: market.clone(),
+            version: Version::first(self.since),
+            stored: None,
+            too_large: None,
+            is_tentative: false,
+        });
+        &mut self.replicas[index]
     }
 
     /// Makes this the device whose backups count from `now` on, at these markets.
@@ -209,7 +217,7 @@ impl From<FormerChoice> for Plan {
         let at = former.stored.map(|(at, _)| at);
         let since = at.unwrap_or_default();
         let mut plan = Self {
-            chosen: Vec::from_iter(former.market.clone()),
+            chosen: former.market.iter().cloned().collect(),
             since,
             replicas: Vec::new(),
         };

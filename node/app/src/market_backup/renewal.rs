@@ -85,6 +85,7 @@ impl Work {
         locked(&self.paced_until).since(now)
     }
 
+    /// What a market last showed, unless it is time to ask it again.
     fn recent_finding(&self, market: &MarketUrl, now: Timestamp) -> Option<Finding> {
         let (finding, at) = *locked(&self.findings).get(market)?;
         if at <= now && now.since(at) < CHECKED_EVERY {
@@ -94,6 +95,7 @@ impl Work {
         }
     }
 
+    /// Delays further uploads of others' changes, in proportion to the size of this one.
     fn pace(&self, size_bytes: usize, now: Timestamp) {
         let mut until = locked(&self.paced_until);
         let from = (*until).clamp(now.before(PACE_SAVED_UP), now);
@@ -102,7 +104,7 @@ impl Work {
     }
 }
 
-/// Her backup's place at one market.
+/// The place of the person's backup at one market.
 pub(super) struct Place {
     pub(super) client: Client,
     secret: BoxSecret,
@@ -110,18 +112,16 @@ pub(super) struct Place {
 
 impl Place {
     pub(super) async fn at(api: &Api, market: &MarketUrl) -> Reply<Self> {
-        let ours = api
-            .output(Markets::List)
-            .await?
-            .into_iter()
-            .find(|ours| ours.url == *market);
+        let own_markets = api.output(Markets::List).await?;
+        let own_market = own_markets.into_iter().find(|own| own.url == *market);
         let named_by = NamedBy::Us {
-            proxy: ours.and_then(|ours| ours.proxy),
+            proxy: own_market.and_then(|own| own.proxy),
         };
         let client = api.markets().get(&MarketAccess {
             url: market.clone(),
             named_by,
         });
+
         let url = market.clone();
         let secret = api
             .step(move |tx| Ok(BoxSecret::of_backup(&tx.snapshot().1.backup_key(), &url)))
@@ -136,8 +136,12 @@ impl Place {
             .map_err(|error| error.at(self.client.url()))
     }
 
-    async fn delete(&self, found: Version) -> Reply<()> {
-        match self.client.delete_backup(&self.secret, found.into()).await {
+    async fn delete(&self, expected: Version) -> Reply<()> {
+        match self
+            .client
+            .delete_backup(&self.secret, expected.into())
+            .await
+        {
             // Such a market has no route for backups.
             Err(MarketError::Refused {
                 code: ProblemCode::NotFound,
@@ -166,6 +170,7 @@ async fn check_and_renew(api: &Api, plan: &mut Plan, market: &MarketUrl) -> Repl
         .too_large
         .is_some_and(|known| !known.differ_by_her(marks));
     let is_due = !is_too_large && is_due(&replica, marks, &work, api.now());
+
     match work.recent_finding(market, api.now()) {
         Some(Finding::Newer | Finding::KeepsNone) => return Ok(()),
         Some(Finding::Ours) if !is_due => return Ok(()),
@@ -173,33 +178,37 @@ async fn check_and_renew(api: &Api, plan: &mut Plan, market: &MarketUrl) -> Repl
         _ => {}
     }
 
-    let place = Place::at(api, market).await?;
-    let found = place.version().await?;
-    if found > replica.version {
+    let slot = Place::at(api, market).await?;
+    let remote_version = slot.version().await?;
+    if remote_version > replica.version {
         work.note(market, Finding::Newer, api.now());
         return Ok(());
     }
-    let is_there = replica
+
+    let has_our_upload = replica
         .stored
         .as_ref()
-        .is_some_and(|stored| stored.version == found);
+        .is_some_and(|stored| stored.version == remote_version);
+    let needs_upload = !is_too_large && (is_due || !has_our_upload);
+
     // A market that took nothing last time has not recovered just because it answers.
-    if is_too_large || is_there && !is_due || work.finding(market) != Some(Finding::Failing) {
-        work.note(
-            market,
-            if is_there {
-                Finding::Ours
-            } else {
-                Finding::Lacking
-            },
-            api.now(),
-        );
+    let is_still_failing = needs_upload && work.finding(market) == Some(Finding::Failing);
+    if !is_still_failing {
+        let remote_state = if has_our_upload {
+            Finding::Ours
+        } else {
+            Finding::Lacking
+        };
+        work.note(market, remote_state, api.now());
     }
-    if is_there && !is_due && !is_too_large {
-        return Ok(());
-    }
-    if !is_too_large && upload(api, plan, &place, found, marks).await? {
-        return Ok(());
+
+    if !is_too_large {
+        if !needs_upload {
+            return Ok(());
+        }
+        if upload(api, plan, &slot, remote_version, marks).await? == Upload::Finished {
+            return Ok(());
+        }
     }
 
     // Her own data no longer fits. The last backup stays until it would hold something that she has
@@ -208,7 +217,7 @@ async fn check_and_renew(api: &Api, plan: &mut Plan, market: &MarketUrl) -> Repl
         .stored
         .is_some_and(|stored| stored.marks.removals != marks.removals)
     {
-        place.delete(found).await?;
+        slot.delete(remote_version).await?;
         plan.replica(market).stored = None;
         plan.save(api).await?;
         work.note(market, Finding::Lacking, api.now());
@@ -216,30 +225,41 @@ async fn check_and_renew(api: &Api, plan: &mut Plan, market: &MarketUrl) -> Repl
     Ok(())
 }
 
+/// Whether a new backup should be uploaded. The person's own changes never wait for the throttle.
 fn is_due(replica: &Replica, marks: Marks, work: &Work, now: Timestamp) -> bool {
     let Some(stored) = &replica.stored else {
         return true;
     };
+    let has_unthrottled_change = stored.marks != marks && work.paced_for(now).is_zero();
     replica.too_large.is_some()
         || stored.marks.differ_by_her(marks)
         || now.since(stored.at) >= RENEWED_AFTER
-        || stored.marks != marks && work.paced_for(now).is_zero()
+        || has_unthrottled_change
 }
 
-/// Stores a backup of this moment in place of the `found` one. Returns `false` if the home is too
-/// large. `marks` that are older than the backup only cause one renewal too many.
+/// How an upload ended without an error.
+#[derive(PartialEq, Eq)]
+enum Upload {
+    /// The market has the backup, or stores no backups at all.
+    Finished,
+    /// The person's own data does not fit.
+    TooLarge,
+}
+
+/// Stores a backup of this moment in place of the `expected` one, and shortens it while the market
+/// has no room. `marks` that are older than the backup only cause one renewal too many.
 async fn upload(
     api: &Api,
     plan: &mut Plan,
-    place: &Place,
-    found: Version,
+    slot: &Place,
+    expected: Version,
     marks: Marks,
-) -> Reply<bool> {
+) -> Reply<Upload> {
     let work = api.kept::<Work>();
-    let market = place.client.url();
+    let market = slot.client.url();
     let replica = plan.replica(market);
     let version = replica.version.next();
-    let is_hers = replica
+    let is_own_change = replica
         .stored
         .as_ref()
         .is_none_or(|stored| stored.marks.differ_by_her(marks));
@@ -249,18 +269,18 @@ async fn upload(
 
     let at = api.now();
     let mut max_bytes = BACKUP_MAX_BYTES;
-    let mut no_room = None;
+    let mut capacity_error = None;
     for _ in 0..=SHORTENINGS_MAX {
         let Some(backup) = snapshot::within(api, max_bytes).await? else {
             break;
         };
 
         let size_bytes = backup.bytes.len();
-        match place
+        let sent = slot
             .client
-            .put_backup(&place.secret, found.into(), version.into(), backup.bytes)
-            .await
-        {
+            .put_backup(&slot.secret, expected.into(), version.into(), backup.bytes)
+            .await;
+        match sent {
             Ok(()) => {
                 let replica = plan.replica(market);
                 replica.stored = Some(Stored {
@@ -272,29 +292,29 @@ async fn upload(
                 replica.too_large = None;
                 plan.save(api).await?;
                 work.note(market, Finding::Ours, api.now());
-                if !is_hers {
+                if !is_own_change {
                     work.pace(size_bytes.max(backup.read_bytes), api.now());
                 }
-                return Ok(true);
+                return Ok(Upload::Finished);
             }
             Err(MarketError::Refused {
                 code: ProblemCode::NotFound,
                 ..
             }) if !plan.chosen.contains(market) => {
                 work.note(market, Finding::KeepsNone, api.now());
-                return Ok(true);
+                return Ok(Upload::Finished);
             }
             // A proxy in front of the market may take less than the market would.
             Err(MarketError::Refused {
                 code: ProblemCode::TooLarge,
                 ..
             }) => {}
-            Err(error) if lacks_room(&error) => no_room = Some(error),
+            Err(error) if lacks_room(&error) => capacity_error = Some(error),
             Err(error) => return Err(error.at(market)),
         }
         max_bytes = size_bytes - 1;
     }
-    if let Some(error) = no_room {
+    if let Some(error) = capacity_error {
         return Err(error.at(market));
     }
 
@@ -303,11 +323,16 @@ async fn upload(
     if work.finding(market) == Some(Finding::Failing) {
         work.note(market, Finding::Lacking, api.now());
     }
-    Ok(false)
+    Ok(Upload::TooLarge)
 }
 
 fn lacks_room(error: &MarketError) -> bool {
-    matches!(error, MarketError::Refused { limit: Some(name), .. } if BACKUP_ROOM_LIMITS.contains(&name.as_str()))
+    match error {
+        MarketError::Refused {
+            limit: Some(name), ..
+        } => BACKUP_ROOM_LIMITS.contains(&name.as_str()),
+        _ => false,
+    }
 }
 
 /// Deletes our backups at the markets that are not among `targets`. Another device's backup stays.
@@ -329,15 +354,18 @@ pub(super) async fn delete_leftovers(
     outcome
 }
 
+/// Deletes the backup at one market, unless it is another device's.
 async fn delete(api: &Api, replica: &Replica) -> Reply<()> {
-    let place = Place::at(api, &replica.market).await?;
-    let found = place.version().await?;
-    let is_earlier =
-        found.era < replica.version.era && BackupVersion::from(found) != BackupVersion::NONE;
-    if found > replica.version || replica.is_tentative && is_earlier {
+    let slot = Place::at(api, &replica.market).await?;
+    let remote_version = slot.version().await?;
+
+    let is_newer = remote_version > replica.version;
+    let is_earlier = remote_version.era < replica.version.era
+        && BackupVersion::from(remote_version) != BackupVersion::NONE;
+    if is_newer || (replica.is_tentative && is_earlier) {
         return Ok(());
     }
-    place.delete(found).await
+    slot.delete(remote_version).await
 }
 
 #[cfg(test)]

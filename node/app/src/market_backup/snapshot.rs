@@ -46,37 +46,28 @@ impl Marks {
         api.step(|tx| Ok(Self::read(tx)?)).await
     }
 
-    /// Whether she has changed her data or her loans between the two.
+    /// Whether the person has changed her data or her grants between the two.
     pub(super) fn differ_by_her(self, other: Self) -> bool {
-        Self {
-            rest: other.rest,
-            ..self
-        } != other
+        self.loans != other.loans || self.edits != other.edits || self.removals != other.removals
     }
 
     fn read(tx: &Tx<'_>) -> StoreResult<Self> {
-        let mut loans = Sha256::new();
-        for peer in Relationship::all(tx)?
-            .iter()
-            .filter(|peer| peer.state != PeerState::Pending)
-        {
-            loans.update(format!(
-                "{} {} {}\n",
-                peer.id,
-                peer.state.as_str(),
-                peer.petname
-            ));
+        let mut digest = Sha256::new();
+        for peer in &Relationship::all(tx)? {
+            if peer.state == PeerState::Pending {
+                continue;
+            }
+
+            let state = peer.state.as_str();
+            digest.update(format!("{} {state} {}\n", peer.id, peer.petname));
             for grant in Grant::with(tx, peer.id)?
                 .iter()
                 .filter(|grant| grant.is_ours())
             {
-                loans.update(grant.id.as_bytes());
-                loans.update(Vec::from_iter(
-                    grant
-                        .selectors
-                        .iter()
-                        .map(|lent| u8::from(lent.taken_back.is_some())),
-                ));
+                digest.update(grant.id.as_bytes());
+                for lent in &grant.selectors {
+                    digest.update([u8::from(lent.taken_back.is_some())]);
+                }
             }
         }
 
@@ -86,7 +77,7 @@ impl Marks {
             others,
         } = Revision::of(tx)?;
         Ok(Self {
-            loans: loans.finalize().into(),
+            loans: digest.finalize().into(),
             edits,
             removals,
             rest: others + revision::received(tx)?,
@@ -127,13 +118,14 @@ pub(super) async fn within(api: &Api, max_bytes: usize) -> Reply<Option<Snapshot
         let bytes = write(tx, About { records, ..about }, &rows)?;
         Ok(bytes.map(|bytes| Snapshot {
             bytes,
-            shortened: Vec::from_iter(pruned.peers),
+            shortened: pruned.peers.into_iter().collect(),
             read_bytes: pruned.read_bytes,
         }))
     })
     .await
 }
 
+/// The header of a backup, with the present counts.
 async fn about(api: &Api) -> Reply<About> {
     let counts = api.output(command::Status {}).await?;
     Ok(About {
@@ -143,7 +135,8 @@ async fn about(api: &Api) -> Reply<About> {
     })
 }
 
-/// `None` if a part of the home is longer than a backup holds.
+/// Writes a backup of these rows. Returns `None` if a part of the home is longer than a backup
+/// holds.
 fn write(tx: &mut Tx<'_>, about: About, rows: &dyn View) -> StoreResult<Option<Vec<u8>>> {
     let about = About {
         at: tx.wall(),

@@ -22,16 +22,12 @@ pub const WAIT_MAX: Duration = Duration::from_secs(5);
 /// While the node is locked. Keep no client beyond one round of work, so that locking ends all
 /// contact.
 pub async fn clients(api: &Api) -> Reply<Vec<(Market, Client)>> {
-    let with_client = |market: Market| {
+    let mut clients = Vec::new();
+    for market in api.output(Markets::List).await? {
         let client = api.markets().get(&market.access());
-        (market, client)
-    };
-    Ok(api
-        .output(Markets::List)
-        .await?
-        .into_iter()
-        .map(with_client)
-        .collect())
+        clients.push((market, client));
+    }
+    Ok(clients)
 }
 
 /// The client for any market. One that is not ours is contacted only at a public address.
@@ -83,11 +79,13 @@ pub async fn keep_up(api: Api) {
     let mut shared = api.event_buffer().changes.shared();
     let mut known = None;
     loop {
-        if let Ok(ours) = api.output(Markets::List).await
-            && known.replace(ours.clone()).as_ref() != Some(&ours)
-        {
-            took_effect(&api, &ours);
+        if let Ok(markets) = api.output(Markets::List).await {
+            if known.as_ref() != Some(&markets) {
+                took_effect(&api, &markets);
+            }
+            known = Some(markets);
         }
+
         tokio::select! {
             Ok(()) = shared.changed() => {}
             () = reached(api.stopping()) => return,

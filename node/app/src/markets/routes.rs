@@ -31,56 +31,59 @@ pub fn routes() -> Routes {
     routes!("markets", [list_markets, add_market, remove_market])
 }
 
+/// Handles `GET /v1/markets`.
 async fn list_markets(api: Api, _: ListMarkets) -> Reply<Items<MarketJson>> {
-    let asked = clients(&api)
-        .await?
+    let markets = clients(&api).await?;
+    let probes = markets
         .into_iter()
-        .map(|(market, client)| async move {
-            let round_s = client
-                .about_within(WAIT_MAX)
-                .await
-                .ok()
-                .map(|about| about.round_s);
-            MarketJson {
-                market: market.url.to_string(),
-                online: round_s.is_some(),
-                round_s,
-                sells: market
-                    .sells
-                    .iter()
-                    .map(|category| category.as_str().to_owned())
-                    .collect(),
-                areas: to_texts(&market.areas),
-                proxy: market.proxy.as_deref().map(without_login),
-            }
-        });
-    Ok(Items::all(join_all(asked).await))
+        .map(|(market, client)| probe_market(market, client));
+    Ok(Items::all(join_all(probes).await))
 }
 
+/// Describes a market, after asking it whether it is online.
+async fn probe_market(market: Market, client: Client) -> MarketJson {
+    let about = client.about_within(WAIT_MAX).await.ok();
+    let round_s = about.map(|about| about.round_s);
+    MarketJson {
+        market: market.url.to_string(),
+        online: round_s.is_some(),
+        round_s,
+        sells: to_texts(market.sells.iter().map(|category| category.as_str())),
+        areas: to_texts(&market.areas),
+        proxy: market.proxy.as_deref().map(without_login),
+    }
+}
+
+/// Handles `POST /v1/markets`.
 async fn add_market(api: Api, request: AddMarket) -> Reply<Items<MarketJson>> {
     let environment = api.system().environment();
     let market = read_market(environment, request)?;
     let ours = api.output(Markets::List).await?;
     if !market.sells.is_empty() {
-        let claim = api
-            .output(Ours::Show)
-            .await?
-            .ok_or(NodeRefusal::SellerUnproven {})?;
-        if domain_file::fetch(environment, &claim).await.0 != Found::Named {
-            return Err(NodeRefusal::SellerUnproven {}.into());
-        }
+        require_proven_domain(&api).await?;
     }
 
-    if !ours.iter().any(|known| known.access() == market.access()) {
-        confirm(
-            &Client::new(environment, &market.access()),
-            market.proxy.is_some(),
-        )
-        .await?;
+    let is_known = ours.iter().any(|known| known.access() == market.access());
+    if !is_known {
+        let client = Client::new(environment, &market.access());
+        confirm(&client, market.proxy.is_some()).await?;
     }
     change(api, Markets::Add(market)).await
 }
 
+/// Refuses unless our domain names our key right now, which selling at a market needs.
+async fn require_proven_domain(api: &Api) -> Reply<()> {
+    let claim = api.output(Ours::Show).await?;
+    let claim = claim.ok_or(NodeRefusal::SellerUnproven {})?;
+
+    let (found, _) = domain_file::fetch(api.system().environment(), &claim).await;
+    if found != Found::Named {
+        return Err(NodeRefusal::SellerUnproven {}.into());
+    }
+    Ok(())
+}
+
+/// Handles `POST /v1/markets/remove`.
 async fn remove_market(api: Api, request: RemoveMarket) -> Reply<Items<MarketJson>> {
     let url = MarketUrl::parse(&request.market).ok_or(NodeRefusal::BadMarket {})?;
     let is_silent = match clients(&api)
@@ -133,6 +136,7 @@ async fn confirm(client: &Client, has_proxy: bool) -> Reply<()> {
 
 fn read_market(environment: &dyn Environment, request: AddMarket) -> Result<Market, NodeRefusal> {
     let url = MarketUrl::parse(&request.market).ok_or(NodeRefusal::BadMarket {})?;
+
     let bad = |what: &str| NodeRefusal::BadSelling {
         what: what.to_owned(),
     };
@@ -150,10 +154,8 @@ fn read_market(environment: &dyn Environment, request: AddMarket) -> Result<Mark
         return Err(bad("both"));
     }
 
-    if request
-        .proxy
-        .as_deref()
-        .is_some_and(|proxy| !is_proxy(environment, proxy))
+    if let Some(proxy) = &request.proxy
+        && !is_proxy(environment, proxy)
     {
         return Err(NodeRefusal::BadProxy {});
     }
@@ -161,12 +163,13 @@ fn read_market(environment: &dyn Environment, request: AddMarket) -> Result<Mark
     Ok(Market {
         url,
         proxy: request.proxy,
-        sells: Vec::from_iter(sells),
-        areas: Vec::from_iter(areas),
+        sells: sells.into_iter().collect(),
+        areas: areas.into_iter().collect(),
     })
 }
 
-/// SOCKS 4 is left out, since our own name server would learn the market's name.
+/// Whether this is the URL of a proxy that we can use. SOCKS 4 is left out, since our own name
+/// server would learn the market's name.
 fn is_proxy(environment: &dyn Environment, url: &str) -> bool {
     let (scheme, rest) = url.split_once("://").unwrap_or_default();
     url.len() <= PROXY_MAX_BYTES
@@ -175,6 +178,7 @@ fn is_proxy(environment: &dyn Environment, url: &str) -> bool {
         && environment.connect(Route::Proxy(url.to_owned())).is_some()
 }
 
+/// The URL of a proxy without its user name and password.
 fn without_login(proxy: &str) -> String {
     let (scheme, rest) = proxy.split_once("://").unwrap_or_default();
     format!("{scheme}://{}", rest.rsplit('@').next().unwrap_or_default())

@@ -18,20 +18,24 @@ const APP_MAX_BYTES: usize = 128;
 /// If it is not `https`, is too long, or has a login, a query or a fragment.
 pub fn read_app(typed: &str) -> Reply<String> {
     let typed = typed.trim();
-    let host_at = typed.find("://").map_or(0, |at| at + "://".len());
-    let (origin, path) = typed.split_at(
-        typed[host_at..]
-            .find('/')
-            .map_or(typed.len(), |at| host_at + at),
-    );
-    let is_plain = path
+    let host_start = typed.find("://").map_or(0, |index| index + "://".len());
+    let path_start = match typed[host_start..].find('/') {
+        Some(index) => host_start + index,
+        None => typed.len(),
+    };
+    let (origin, path) = typed.split_at(path_start);
+
+    let origin = MarketUrl::parse(origin).ok_or(NodeRefusal::BadApp {})?;
+    let has_usable_host = origin.host().contains('.') || origin.host() == "localhost";
+    let has_plain_path = path
         .bytes()
         .all(|byte| byte.is_ascii_alphanumeric() || b"/-._~".contains(&byte));
-    let origin = MarketUrl::parse(origin)
-        .filter(|origin| origin.host().contains('.') || origin.host() == "localhost");
-    let url = origin.map(|origin| format!("{origin}/{}", path.trim_start_matches('/')));
-    url.filter(|url| is_plain && url.len() <= APP_MAX_BYTES)
-        .ok_or_else(|| NodeRefusal::BadApp {}.into())
+
+    let url = format!("{origin}/{}", path.trim_start_matches('/'));
+    if !has_usable_host || !has_plain_path || url.len() > APP_MAX_BYTES {
+        return Err(NodeRefusal::BadApp {}.into());
+    }
+    Ok(url)
 }
 
 /// The link for a code, if it has a URL from [`read_app`].

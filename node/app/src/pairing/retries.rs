@@ -38,6 +38,7 @@ pub struct Retries(pub Vec<Retry>);
 
 impl Coded for Retries {}
 
+/// One counter code, and how trying it has gone.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]
 pub struct Retry {
     pub id: String,
@@ -78,22 +79,23 @@ impl Retries {
     /// Ends what is over, and then reads or changes the list, all in one durable step.
     pub async fn change<T: Send + Sync + 'static>(
         api: &Api,
-        work: impl FnOnce(&mut Self, Timestamp) -> T + Send + Sync + 'static,
+        change: impl FnOnce(&mut Self, Timestamp) -> T + Send + Sync + 'static,
     ) -> Result<T, Failure> {
         api.step(|tx| {
             let before: Self = tx.get(&Key::meta(ROW))?.unwrap_or_default();
-            let mut all = before.clone();
+            let mut retries = before.clone();
             let now = tx.wall();
-            if !all.0.is_empty() && !tx.has(&Key::meta(NOT_RESTORED_ROW))? {
-                all.0
-                    .iter_mut()
-                    .for_each(|retry| retry.end(State::Restored, now));
+            let was_restored = !retries.0.is_empty() && !tx.has(&Key::meta(NOT_RESTORED_ROW))?;
+            if was_restored {
+                for retry in &mut retries.0 {
+                    retry.end(State::Restored, now);
+                }
             }
 
-            all.expire(now);
-            let output = work(&mut all, now);
-            if all != before {
-                tx.put(&Key::meta(ROW), &all);
+            retries.expire(now);
+            let output = change(&mut retries, now);
+            if retries != before {
+                tx.put(&Key::meta(ROW), &retries);
                 tx.put(&Key::meta(NOT_RESTORED_ROW), &NotRestored);
             }
             Ok(output)
@@ -145,14 +147,14 @@ impl Retries {
             .find(|retry| retry.id == id && retry.is_trying())
     }
 
+    /// Ends the codes that are out of time or of tries, and drops those that ended long ago.
     fn expire(&mut self, now: Timestamp) {
-        for retry in self
-            .0
-            .iter_mut()
-            .filter(|retry| now >= retry.until() || retry.tries >= TRIES_MAX)
-        {
-            retry.end(State::Unanswered, now);
+        for retry in &mut self.0 {
+            if now >= retry.until() || retry.tries >= TRIES_MAX {
+                retry.end(State::Unanswered, now);
+            }
         }
+
         self.0
             .retain(|retry| retry.is_trying() || now < retry.changed.after(TOLD_FOR));
     }
@@ -160,9 +162,9 @@ impl Retries {
 
 impl Retry {
     /// Ends it, unless it has ended already.
-    pub fn end(&mut self, how: State, now: Timestamp) {
+    pub fn end(&mut self, outcome: State, now: Timestamp) {
         if self.is_trying() {
-            self.state = how;
+            self.state = outcome;
             self.changed = now;
         }
     }
@@ -171,6 +173,7 @@ impl Retry {
         matches!(self.state, State::Trying(_))
     }
 
+    /// No try begins after this time.
     pub fn until(&self) -> Timestamp {
         self.scanned.after(TRIED_FOR)
     }
@@ -181,7 +184,8 @@ impl Retry {
         let pause = PAUSE_FIRST
             .saturating_mul(2_u32.saturating_pow(self.tries))
             .min(PAUSE_MAX);
-        self.is_trying() && !(self.changed..self.changed.after(pause)).contains(&now)
+        let is_pausing = (self.changed..self.changed.after(pause)).contains(&now);
+        self.is_trying() && !is_pausing
     }
 }
 

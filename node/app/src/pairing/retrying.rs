@@ -40,6 +40,7 @@ pub fn routes() -> Routes {
     routes!("pairing", [retry_code, list_retries, stop_retry])
 }
 
+/// Handles `POST /v1/retries`.
 async fn retry_code(api: Api, RetryCode { text, markets }: RetryCode) -> Reply<DoneJson> {
     let scanned = read_invitation(&text)?;
     if api.is_company() || !matches!(scanned, Scanned::Code(_)) {
@@ -54,7 +55,7 @@ async fn retry_code(api: Api, RetryCode { text, markets }: RetryCode) -> Reply<D
         text: scanned.to_text(),
         markets,
     };
-    if !Retries::change(&api, |all, now| all.add(code, now)).await? {
+    if !Retries::change(&api, |retries, now| retries.add(code, now)).await? {
         return Err(Refusal::TooManyOpen {
             most: RETRIES_MAX as u64,
         }
@@ -65,9 +66,10 @@ async fn retry_code(api: Api, RetryCode { text, markets }: RetryCode) -> Reply<D
     Ok(DoneJson::done())
 }
 
+/// Handles `GET /v1/retries`.
 async fn list_retries(api: Api, _: ListRetries) -> Reply<Items<RetryJson>> {
     let mut listed = Vec::new();
-    for retry in Retries::change(&api, |all, _| all.0.clone()).await? {
+    for retry in Retries::change(&api, |retries, _| retries.0.clone()).await? {
         let (state, peer) = match retry.state {
             State::Trying(_) => (RetryState::Trying, None),
             State::Unanswered => (RetryState::Unanswered, None),
@@ -95,6 +97,7 @@ async fn list_retries(api: Api, _: ListRetries) -> Reply<Items<RetryJson>> {
     Ok(Items::from_iter(listed))
 }
 
+/// Handles `DELETE /v1/retries/{id}`.
 async fn stop_retry(api: Api, StopRetry { id }: StopRetry) -> Reply<DoneJson> {
     if remove(&api, id).await? {
         Ok(DoneJson::done())
@@ -106,12 +109,13 @@ async fn stop_retry(api: Api, StopRetry { id }: StopRetry) -> Reply<DoneJson> {
 /// Takes a code off the list, unless it has led to a connection. Returns whether it did.
 pub(super) async fn remove(api: &Api, id: String) -> Reply<bool> {
     let work = api.kept::<Work>();
-    let _turn = work.turn.lock().await;
-    Retries::change(api, move |all, _| {
-        let before = all.0.len();
-        all.0
+    let _guard = work.turn.lock().await;
+    Retries::change(api, move |retries, _| {
+        let before = retries.0.len();
+        retries
+            .0
             .retain(|retry| retry.id != id || matches!(retry.state, State::Reached(_)));
-        all.0.len() < before
+        retries.0.len() < before
     })
     .await
 }
@@ -143,7 +147,7 @@ pub async fn keep_trying(api: Api) {
     api.until_stopped(trying).await;
 }
 
-/// Returns whether any code is left to try later.
+/// Tries each code that is due. Returns whether any is left to try later.
 async fn try_all_due(api: &Api) -> Reply<bool> {
     while let Some(code) = Retries::change(api, Retries::take_due).await? {
         let id = id_of(&code.text);
@@ -156,10 +160,11 @@ async fn try_all_due(api: &Api) -> Reply<bool> {
             None => {}
         }
     }
-    Retries::change(api, |all, _| all.0.iter().any(Retry::is_trying)).await
+    Retries::change(api, |retries, _| retries.0.iter().any(Retry::is_trying)).await
 }
 
-/// Consent is checked at each try, since she may have removed a market of her own.
+/// Dials the company of a code. Consent is checked at each try, since the person may have removed a
+/// market of her own.
 async fn reach(api: &Api, code: Agreed) -> Reply<PairingView> {
     allow_dialling(api, &read_invitation(&code.text)?, &code.markets).await?;
     let mut pairing = api
@@ -168,18 +173,23 @@ async fn reach(api: &Api, code: Agreed) -> Reply<PairingView> {
             petname: None,
         })
         .await?;
-    pairing
-        .ended
-        .take()
-        .map_or(Ok(pairing), |why| Err(why.into()))
+
+    match pairing.ended.take() {
+        Some(refusal) => Err(refusal.into()),
+        None => Ok(pairing),
+    }
 }
 
 /// Confirms a pairing, or declines it if its code was stopped during the try.
 async fn connect(api: &Api, id: String, pairing: &PairingView) -> Reply<()> {
     let work = api.kept::<Work>();
-    let wanted = id.clone();
-    let _turn = work.turn.lock().await;
-    let is_wanted = Retries::change(api, move |all, _| all.trying(&wanted).is_some()).await?;
+    let searched_id = id.clone();
+    let _guard = work.turn.lock().await;
+
+    let is_wanted = Retries::change(api, move |retries, _| {
+        retries.trying(&searched_id).is_some()
+    })
+    .await?;
     let words = if is_wanted {
         WordsAre::TheSame
     } else {
@@ -196,10 +206,12 @@ async fn connect(api: &Api, id: String, pairing: &PairingView) -> Reply<()> {
 }
 
 /// Stores how a code ended, if it did.
-async fn end(api: &Api, id: String, how: Option<State>) -> Reply<()> {
-    Retries::change(api, move |all, now| {
-        if let Some((retry, how)) = all.trying(&id).zip(how) {
-            retry.end(how, now);
+async fn end(api: &Api, id: String, outcome: Option<State>) -> Reply<()> {
+    Retries::change(api, move |retries, now| {
+        if let Some(retry) = retries.trying(&id)
+            && let Some(outcome) = outcome
+        {
+            retry.end(outcome, now);
         }
     })
     .await
@@ -210,9 +222,8 @@ fn ending(failure: &Failure) -> Option<State> {
     if failure.id == (Refusal::CodeWithdrawn {}).id() {
         return Some(State::Withdrawn);
     }
-    matches!(
-        failure.code,
-        Code::NotFound | Code::Declined | Code::Invalid
-    )
-    .then_some(State::Failed)
+    match failure.code {
+        Code::NotFound | Code::Declined | Code::Invalid => Some(State::Failed),
+        _ => None,
+    }
 }

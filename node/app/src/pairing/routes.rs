@@ -36,7 +36,7 @@ use crate::{
     devices,
     server::{
         Api, Reply, Routes, bad_parameter,
-        input::{read_mode_for, read_purpose, selectors},
+        input::{read_mode_for, require_purpose, selectors},
         read_optional_time,
     },
 };
@@ -58,9 +58,8 @@ pub fn routes() -> Routes {
 
 /// Parses an ask's paths, purpose, time and mode. The engine checks the rest.
 pub fn read_planned_ask(ask: PlannedAskJson) -> Reply<Box<Asking>> {
-    if ask
-        .lasts_s
-        .is_some_and(|seconds| !(1..=LASTS_MAX.as_secs()).contains(&seconds))
+    if let Some(seconds) = ask.lasts_s
+        && !(1..=LASTS_MAX.as_secs()).contains(&seconds)
     {
         return Err(bad_parameter(
             "lasts_s",
@@ -70,11 +69,11 @@ pub fn read_planned_ask(ask: PlannedAskJson) -> Reply<Box<Asking>> {
 
     let required = selectors(&ask.selectors)?;
     let optional = selectors(&ask.optional)?;
-    let mode = read_mode_for(ask.mode.as_deref(), [&required, &optional])?;
+    let mode = read_mode_for(ask.mode.as_ref(), [&required, &optional])?;
     Ok(Box::new(Asking {
         required,
         optional,
-        purpose: read_purpose(&ask.purpose)?,
+        purpose: require_purpose(&ask.purpose)?,
         reason: ask.reason,
         benefit: ask.benefit,
         until: read_optional_time(&ask.until)?,
@@ -86,11 +85,9 @@ pub fn read_planned_ask(ask: PlannedAskJson) -> Reply<Box<Asking>> {
 
 /// A pairing, with the reason for its end that `From` leaves out.
 pub fn pairing_json(mut pairing: PairingView) -> PairingJson {
+    let refusal = pairing.ended.take();
     PairingJson {
-        error: pairing
-            .ended
-            .take()
-            .and_then(|refusal| error_body(refusal.into())),
+        error: refusal.and_then(|refusal| error_body(refusal.into())),
         ..pairing.into()
     }
 }
@@ -106,18 +103,18 @@ pub struct LastViews(Mutex<VecDeque<(InvitationId, PairingJson)>>);
 impl LastViews {
     /// Remembers a pairing's view, and forgets the oldest if there are too many.
     pub fn keep(&self, id: InvitationId, view: &PairingJson) {
-        let mut shown = locked(&self.0);
-        shown.retain(|(other, _)| *other != id);
-        if shown.len() >= PAIRINGS_SHOWN_MAX {
-            shown.pop_front();
+        let mut views = locked(&self.0);
+        views.retain(|(other, _)| *other != id);
+        if views.len() >= PAIRINGS_SHOWN_MAX {
+            views.pop_front();
         }
-        shown.push_back((id, view.clone()));
+        views.push_back((id, view.clone()));
     }
 
     /// The remembered view, or else a bare one at the stage that the caller has seen.
     pub fn last(&self, id: InvitationId, seen: PairingStage) -> PairingJson {
-        let shown = locked(&self.0);
-        let known = shown
+        let views = locked(&self.0);
+        let known = views
             .iter()
             .find(|(other, _)| *other == id)
             .map(|(_, view)| view.clone());
@@ -150,6 +147,7 @@ fn invitation_id(text: &str) -> Reply<InvitationId> {
     InvitationId::whole(text).ok_or_else(|| Refusal::NoSuchPairing {}.into())
 }
 
+/// Handles `POST /v1/invitations`.
 pub async fn invite(api: Api, request: Invite) -> Reply<InvitedJson> {
     if request.device {
         devices::check_person(&api)?;
@@ -166,6 +164,7 @@ pub async fn invite(api: Api, request: Invite) -> Reply<InvitedJson> {
         customer: request.customer,
         ask,
     };
+
     let (id, text, expires) = api.output(invite).await?;
     if request.device {
         devices::begin(&api, id);
@@ -181,6 +180,7 @@ pub async fn invite(api: Api, request: Invite) -> Reply<InvitedJson> {
     })
 }
 
+/// Handles `POST /v1/accept`.
 async fn accept(api: Api, request: AcceptInvitation) -> Reply<PairingJson> {
     // The engine refuses a text that is not an invitation.
     let scanned = read_invitation(&request.text).ok();
@@ -194,18 +194,15 @@ async fn accept(api: Api, request: AcceptInvitation) -> Reply<PairingJson> {
         allow_dialling(&api, scanned, &request.markets).await?;
     }
 
-    let explain = |failure| {
-        scanned.iter().fold(failure, |failure, code| {
-            explained(failure, code, api.platform())
-        })
+    let explain = |failure| match &scanned {
+        Some(scanned) => explained(failure, scanned, api.platform()),
+        None => failure,
     };
-    let pairing = api
-        .output(command::Accept {
-            text: request.text,
-            petname: request.name,
-        })
-        .await
-        .map_err(explain)?;
+    let accept = command::Accept {
+        text: request.text,
+        petname: request.name,
+    };
+    let pairing = api.output(accept).await.map_err(explain)?;
     if request.device {
         devices::begin(&api, pairing.id);
     }
@@ -213,7 +210,7 @@ async fn accept(api: Api, request: AcceptInvitation) -> Reply<PairingJson> {
     if let Some(Scanned::Code(code)) = &scanned
         && pairing.ended.is_none()
     {
-        // She now decides herself, and an earlier scan must not overrule her no.
+        // The person now decides herself, and a retry from an earlier scan must not overrule her.
         retrying::remove(&api, id_of(&code.to_text())).await?;
     }
 
@@ -227,10 +224,11 @@ async fn accept(api: Api, request: AcceptInvitation) -> Reply<PairingJson> {
     })
 }
 
+/// Handles `POST /v1/peers/{name}/moved`.
 async fn moved(api: Api, request: ReportMove) -> Reply<MovedJson> {
     let scanned = read_invitation(&request.text)?;
     allow_dialling(&api, &scanned, &request.markets).await?;
-    let ((peer, addresses), told) = api
+    let ((peer, addresses), deliveries) = api
         .run(command::Moved {
             text: request.text,
             peer: request.name,
@@ -239,18 +237,17 @@ async fn moved(api: Api, request: ReportMove) -> Reply<MovedJson> {
     Ok(MovedJson {
         peer,
         addresses,
-        told: convert_all(told),
+        told: convert_all(deliveries),
     })
 }
 
+/// Handles `GET /v1/pairings/{id}`.
 async fn pairing(api: Api, ShowPairing { id, seen }: ShowPairing) -> Reply<PairingJson> {
     let id = invitation_id(&id)?;
     let seen = seen.unwrap_or(PairingStage::Open);
-    match api
-        .system()
-        .timeout(LONG_POLL, api.output(command::AwaitPairing { id, seen }))
-        .await
-    {
+
+    let next_stage = api.output(command::AwaitPairing { id, seen });
+    match api.system().timeout(LONG_POLL, next_stage).await {
         Some(pairing) => Ok(view(&api, pairing?)),
         None => Ok(PairingJson {
             device: devices::is_begun(&api, id),
@@ -259,6 +256,7 @@ async fn pairing(api: Api, ShowPairing { id, seen }: ShowPairing) -> Reply<Pairi
     }
 }
 
+/// Handles `POST /v1/pairings/{id}/confirm`.
 async fn confirm(api: Api, ConfirmPairing { id, body }: ConfirmPairing) -> Reply<PairingJson> {
     let words = if body.same {
         WordsAre::TheSame
@@ -266,17 +264,17 @@ async fn confirm(api: Api, ConfirmPairing { id, body }: ConfirmPairing) -> Reply
         WordsAre::Different
     };
     let id = invitation_id(&id)?;
+
     if body.same && devices::is_begun(&api, id) {
         // Words that nobody has fetched can't have been compared. The id holds even if the peer was
         // renamed since.
-        let shown = api.kept::<LastViews>().last(id, PairingStage::Open);
-        devices::mark(&api, id, shown.person.ok_or(Refusal::NoSuchPairing {})?).await?;
+        let last_view = api.kept::<LastViews>().last(id, PairingStage::Open);
+        let peer = last_view.person.ok_or(Refusal::NoSuchPairing {})?;
+        devices::mark(&api, id, peer).await?;
     }
 
-    Ok(view(
-        &api,
-        api.output(command::Confirm { id, words }).await?,
-    ))
+    let pairing = api.output(command::Confirm { id, words }).await?;
+    Ok(view(&api, pairing))
 }
 
 #[cfg(test)]

@@ -27,17 +27,15 @@ pub async fn check_consent(api: &Api, scanned: &Scanned, agreed: &[String]) -> R
         let ours = api.output(Markets::List).await?;
         unknown.retain(|url| ours.iter().all(|market| market.url != *url));
     }
-
-    let markets = unknown
-        .iter()
-        .map(MarketUrl::as_str)
-        .collect::<Vec<_>>()
-        .join(", ");
     if unknown.is_empty() {
-        Ok(())
-    } else {
-        Err(NodeRefusal::MarketsNotAgreed { markets }.into())
+        return Ok(());
     }
+
+    let urls: Vec<&str> = unknown.iter().map(MarketUrl::as_str).collect();
+    Err(NodeRefusal::MarketsNotAgreed {
+        markets: urls.join(", "),
+    }
+    .into())
 }
 
 /// Checks that consent, and lets the network dial the code's addresses.
@@ -56,13 +54,20 @@ pub fn explained(failure: Failure, scanned: &Scanned, platform: Platform) -> Fai
         return failure;
     }
 
-    match invitation_markets(scanned, platform).join(", ") {
-        markets if is_code && !markets.is_empty() => {
+    let markets = invitation_markets(scanned, platform).join(", ");
+    if !markets.is_empty() {
+        return if is_code {
             NodeRefusal::CodeSilentAtMarkets { markets }.into()
-        }
-        markets if !markets.is_empty() => NodeRefusal::SilentAtMarkets { markets }.into(),
-        _ if any_is_open_to_all(&scanned.addresses()) => failure,
-        _ if is_code => NodeRefusal::CodeNeedsMarket {}.into(),
-        _ => NodeRefusal::InviterNeedsMarket {}.into(),
+        } else {
+            NodeRefusal::SilentAtMarkets { markets }.into()
+        };
+    }
+
+    if any_is_open_to_all(&scanned.addresses()) {
+        failure
+    } else if is_code {
+        NodeRefusal::CodeNeedsMarket {}.into()
+    } else {
+        NodeRefusal::InviterNeedsMarket {}.into()
     }
 }

@@ -1,4 +1,4 @@
-//! Keeps the spelling of the labels that the user typed or imported, for as long as a record has
+//! Stores the spelling of the labels that the user typed or imported, for as long as a record has
 //! their field.
 
 use allod_api::{Items, LabelJson, ListLabels};
@@ -23,6 +23,7 @@ impl Row for Labels {
     const NAME: &'static str = Self::ROW;
 }
 
+/// Handles `GET /v1/labels`.
 pub(super) async fn list_labels(api: Api, _: ListLabels) -> Reply<Items<LabelJson>> {
     let Labels(labels) = api.row().await?;
     let json = |((kind, field), label): ((Kind, FieldName), _)| LabelJson {
@@ -33,18 +34,18 @@ pub(super) async fn list_labels(api: Api, _: ListLabels) -> Reply<Items<LabelJso
     Ok(labels.into_iter().map(json).collect())
 }
 
-/// Keeps those of these labels that say more than the names of their fields.
-pub async fn remember(api: &Api, mut new: Vec<(Kind, FieldName, String)>) -> Reply<()> {
-    new.retain(|(kind, field, label)| {
+/// Stores those of these labels that say more than the names of their fields.
+pub async fn remember(api: &Api, mut new_labels: Vec<(Kind, FieldName, String)>) -> Reply<()> {
+    new_labels.retain(|(kind, field, label)| {
         is_spelling_of(label, field.as_str())
             && Schema::of(kind).is_none_or(|schema| schema.field(field).is_none())
     });
-    if new.is_empty() {
+    if new_labels.is_empty() {
         return Ok(());
     }
 
     let add = move |Labels(labels): &mut Labels| {
-        for (kind, field, label) in new {
+        for (kind, field, label) in new_labels {
             if labels.len() < LABELS_MAX {
                 labels.insert((kind, field), label);
             }
@@ -55,9 +56,9 @@ pub async fn remember(api: &Api, mut new: Vec<(Kind, FieldName, String)>) -> Rep
 
 /// Drops the labels that no record needs, of one kind or of all. A label alone can tell something
 /// about a person.
-pub async fn forget_unused(api: &Api, of: Option<&Kind>) -> Reply<()> {
+pub async fn forget_unused(api: &Api, only_kind: Option<&Kind>) -> Reply<()> {
     let Labels(mut labels) = api.row().await?;
-    labels.retain(|(kind, _), _| of.is_none_or(|of| of == kind));
+    labels.retain(|(kind, _), _| only_kind.is_none_or(|only_kind| only_kind == kind));
     if labels.is_empty() {
         return Ok(());
     }

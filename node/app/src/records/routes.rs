@@ -39,54 +39,69 @@ pub fn routes() -> Routes {
     )
 }
 
+/// Handles `POST /v1/set`.
 async fn set(api: Api, headers: HeaderMap, request: SetFields) -> Reply<WrittenJson> {
     let lang = language_of(&headers);
     let mut items = Vec::new();
     let mut about = Vec::new();
-    let mut spelled = Vec::new();
+    let mut new_labels = Vec::new();
     for mut item in request.items {
         items.extend(criteria(&api, &item).await?);
-        if let Some(whom) = item.about.take() {
-            about.push((record_of(path(&item.path)?), whom));
-            if item.value.is_none() && item.bytes.is_none() && item.r#type.is_none() {
+        if let Some(subject) = item.about.take() {
+            about.push((record_of(path(&item.path)?), subject));
+            let only_sets_subject =
+                item.value.is_none() && item.bytes.is_none() && item.r#type.is_none();
+            if only_sets_subject {
                 continue;
             }
         }
         if let Some(label) = item.label.take() {
             let FieldPath { record, field } = field_path(&item.path)?;
-            spelled.push((record.kind, field, label));
+            new_labels.push((record.kind, field, label));
         }
         items.push(set_item(item, lang)?);
     }
 
-    let is_written = |(record, _): &&(_, String)| {
-        items
-            .iter()
-            .any(|item: &SetItem| item.path.record == *record)
+    reject_writes_about_others(&api, &items, &about).await?;
+    let numbered_records = if api.is_company() {
+        records_to_link(&items, &about)
+    } else {
+        Vec::new()
     };
-    let written_about: Vec<_> = about.iter().filter(is_written).cloned().collect();
-    if !written_about.is_empty() {
-        api.run(NoOthers(written_about)).await?;
-    }
 
-    let gets_number = |path: &&FieldPath| {
-        api.is_company()
-            && path.field.as_str() == NUMBER
-            && about.iter().all(|(record, _)| *record != path.record)
-    };
-    let numbered = items
-        .iter()
-        .map(|item| &item.path)
-        .filter(gets_number)
-        .map(|path| path.record.clone())
-        .collect();
-    let (written, who) = api.run(command::Set { items, about }).await?;
-    crate::customer_numbers::link_records(&api, numbered).await?;
-    labels::remember(&api, spelled).await?;
+    let (written, deliveries) = api.run(command::Set { items, about }).await?;
+    crate::customer_numbers::link_records(&api, numbered_records).await?;
+    labels::remember(&api, new_labels).await?;
     Ok(WrittenJson {
         written: convert_all(written),
-        told: told(who),
+        told: told(deliveries),
     })
+}
+
+/// Refuses to write to a record that is about somebody other than the subject that `about` names.
+async fn reject_writes_about_others(
+    api: &Api,
+    items: &[SetItem],
+    about: &[(RecordPath, String)],
+) -> Reply<()> {
+    let mut written = about.to_vec();
+    written.retain(|(record, _)| items.iter().any(|item| item.path.record == *record));
+    if !written.is_empty() {
+        api.run(NoOthers(written)).await?;
+    }
+    Ok(())
+}
+
+/// The records that get a customer number, and whose subject the request does not name itself.
+fn records_to_link(items: &[SetItem], about: &[(RecordPath, String)]) -> Vec<RecordPath> {
+    let mut records = Vec::new();
+    for SetItem { path, .. } in items {
+        let has_subject = about.iter().any(|(record, _)| *record == path.record);
+        if path.field.as_str() == NUMBER && !has_subject {
+            records.push(path.record.clone());
+        }
+    }
+    records
 }
 
 /// The language in which a request writes dates and numbers.
@@ -112,18 +127,13 @@ async fn criteria(api: &Api, item: &SetItemJson) -> Reply<Option<SetItem>> {
     let path = field_path(&format!("{}{CONCLUDED}", item.path))?;
     let mut about = item.about.clone();
     if about.is_none() {
-        let fields = api
-            .find(command::Get::new(
-                vec![Path::Record(path.record.clone())],
-                None,
-            ))
-            .await?;
+        let record = Path::Record(path.record.clone());
+        let fields = api.find(command::Get::new(vec![record], None)).await?;
         about = fields.and_then(|mut fields| fields.pop()?.about);
     }
 
-    if criteria.trim().is_empty()
-        || about.is_none_or(|whom| [EVERYBODY, NOBODY].contains(&whom.as_str()))
-    {
+    let is_about_one_peer = about.is_some_and(|subject| subject != EVERYBODY && subject != NOBODY);
+    if criteria.trim().is_empty() || !is_about_one_peer {
         return Err(Refusal::ConcludedAboutWhom {
             record: path.record.to_string(),
         }
@@ -140,10 +150,11 @@ async fn criteria(api: &Api, item: &SetItemJson) -> Reply<Option<SetItem>> {
 
 fn set_item(item: SetItemJson, lang: Lang) -> Reply<SetItem> {
     let path = field_path(&item.path)?;
-    let read = |word: String| Type::parse(&word).ok_or(Refusal::UnknownType { word });
-    let explicit = item.r#type.map(read).transpose()?;
+    let parse_type = |word: String| Type::parse(&word).ok_or(Refusal::UnknownType { word });
+    let explicit = item.r#type.map(parse_type).transpose()?;
     let schema = Schema::of(&path.record.kind).and_then(|schema| schema.type_of(&path.field));
     let expected = explicit.or(schema);
+
     let input = match (item.value, item.bytes) {
         (Some(serde_json::Value::String(text)), None) => written(&path, expected, text, lang)?,
         (Some(value), None) => written(&path, expected, value.to_string(), Lang::English)?,
@@ -185,7 +196,7 @@ pub fn written(path: &FieldPath, expected: Option<Type>, text: String, lang: Lan
         }
         None => {
             let as_json = [Type::List, Type::Map, Type::Bytes]
-                .map(|each| json::parse_input(each, &text).ok());
+                .map(|candidate| json::parse_input(candidate, &text).ok());
             let in_words = [
                 Type::Date,
                 Type::Instant,
@@ -193,7 +204,7 @@ pub fn written(path: &FieldPath, expected: Option<Type>, text: String, lang: Lan
                 Type::Decimal,
                 Type::Boolean,
             ]
-            .map(|each| typed::read(each, &text, lang));
+            .map(|candidate| typed::read(candidate, &text, lang));
             let readings = as_json.into_iter().chain(in_words).flatten().collect();
             Ok(Input::Written { text, readings })
         }
@@ -213,9 +224,10 @@ fn from_bytes(
     }
     match (String::from_utf8(bytes), expected) {
         (Ok(text), _) => written(path, expected, text, lang),
-        (Err(error), None) => Ok(Input::Typed(Value::Scalar(Scalar::Bytes(
-            error.into_bytes(),
-        )))),
+        (Err(not_utf8), None) => {
+            let bytes = Scalar::Bytes(not_utf8.into_bytes());
+            Ok(Input::Typed(Value::Scalar(bytes)))
+        }
         (Err(_), Some(expected)) => Err(Refusal::BadValue {
             path: path.to_string(),
             expected: expected.to_string(),
@@ -224,6 +236,7 @@ fn from_bytes(
     }
 }
 
+/// Handles `GET /v1/fields`.
 async fn fields(api: Api, request: ReadFields) -> Reply<Items<FieldJson>> {
     let paths = request
         .path
@@ -248,6 +261,7 @@ async fn fields(api: Api, request: ReadFields) -> Reply<Items<FieldJson>> {
     api.answer(command::Get { paths, from, why }).await
 }
 
+/// Handles `GET /v1/records`.
 async fn records(api: Api, request: ListRecords) -> Reply<Items<RecordJson>> {
     let mut kind = None;
     let mut record = None;
@@ -267,14 +281,14 @@ async fn records(api: Api, request: ListRecords) -> Reply<Items<RecordJson>> {
     .await
 }
 
+/// Handles `GET /v1/history`.
 async fn history(api: Api, request: ReadHistory) -> Reply<Items<FieldJson>> {
     let page = page(request.limit, request.after)?;
     if let Some(history) = api.host.hooks.history
         && let Some(versions) = history(&api, &request.path).await?
     {
-        return Ok(Items::of(
-            page.of(versions, |view| view.version.to_string()),
-        ));
+        let listing = page.of(versions, |view| view.version.to_string());
+        return Ok(Items::of(listing));
     }
 
     api.answer(view::History {
@@ -284,10 +298,11 @@ async fn history(api: Api, request: ReadHistory) -> Reply<Items<FieldJson>> {
     .await
 }
 
+/// Handles `POST /v1/remove`.
 async fn remove(api: Api, request: RemovePath) -> Reply<RemovedJson> {
     let path = path(&request.path)?;
     let kind = record_of(path.clone()).kind;
-    let (removed, who) = api.run(command::Remove { path }).await?;
+    let (removed, deliveries) = api.run(command::Remove { path }).await?;
 
     // The removal is durable, so the answer must not say that it failed. A later cleanup takes what
     // is left.
@@ -304,7 +319,7 @@ async fn remove(api: Api, request: RemovePath) -> Reply<RemovedJson> {
     };
     Ok(RemovedJson {
         removed,
-        told: told(who),
+        told: told(deliveries),
         backup_until,
     })
 }
@@ -318,18 +333,15 @@ pub async fn remove_traces(api: &Api, kind: Option<Kind>) -> Reply<()> {
     labels::forget_unused(api, kind.as_ref()).await
 }
 
+/// Handles `GET /v1/export`.
 async fn export(api: Api, request: ExportRecords) -> Reply<ExportPageJson> {
     let kind = request.kind.map(|text| read_kind(&text)).transpose()?;
     if api.is_company() && request.after.is_none() {
         api.run(allod_protocol::sharing::audit::Exported).await?;
     }
 
-    let page = api
-        .answer(view::Export {
-            kind,
-            page: page(request.limit, request.after)?,
-        })
-        .await?;
+    let page = page(request.limit, request.after)?;
+    let page = api.answer(view::Export { kind, page }).await?;
     Ok(ExportPageJson {
         exported: Time(api.now()),
         page,

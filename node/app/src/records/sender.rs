@@ -19,11 +19,9 @@ pub struct Sender {
 }
 
 /// The fields at a path; none if nothing is there.
-pub async fn fields(api: &Api, at: &str) -> Reply<Vec<FieldView>> {
-    Ok(api
-        .find(command::Get::new(vec![path(at)?], None))
-        .await?
-        .unwrap_or_default())
+pub async fn fields(api: &Api, path_text: &str) -> Reply<Vec<FieldView>> {
+    let get = command::Get::new(vec![path(path_text)?], None);
+    Ok(api.find(get).await?.unwrap_or_default())
 }
 
 /// A field's value as text.
@@ -34,37 +32,38 @@ pub fn written(field: &FieldView) -> String {
     }
 }
 
+/// The last part of a field's path.
 pub fn name(field: &FieldView) -> &str {
     field.path.rsplit('/').next().unwrap_or_default()
 }
 
+/// Reads the sender from `contact/me`. An address without a street or a town is left out.
 pub async fn sender(api: &Api) -> Reply<Sender> {
     let card = fields(api, "contact/me").await?;
-    let own = |wanted: &str| {
+    let detail = |detail_name: &str| {
         card.iter()
-            .find(|field| name(field) == wanted)
+            .find(|field| name(field) == detail_name)
             .map(written)
             .unwrap_or_default()
     };
-    let mut address = vec![
-        own("street"),
-        format!("{} {}", own("postcode"), own("city"))
-            .trim()
-            .to_owned(),
-    ];
+
+    let town = format!("{} {}", detail("postcode"), detail("city"));
+    let mut address = vec![detail("street"), town.trim().to_owned()];
     if address.iter().any(String::is_empty) {
         address.clear();
     }
 
     // Any other text in this field may be private, and gives the company no way to answer.
-    let email = Some(own("email").trim().to_owned())
-        .filter(|email| is_email(email))
-        .unwrap_or_default();
+    let mut email = detail("email").trim().to_owned();
+    if !is_email(&email) {
+        email.clear();
+    }
+
     Ok(Sender {
-        name: own("name"),
+        name: detail("name"),
         email,
         address,
-        postcode: own("postcode"),
-        country: own("country"),
+        postcode: detail("postcode"),
+        country: detail("country"),
     })
 }

@@ -9,13 +9,16 @@ use allod_api::{
 };
 use allod_formats::{json, offer};
 use allod_protocol::{
-    exchanges::offers::{self, OwnView},
+    exchanges::offers,
     model::purpose::Purpose,
     operations::{checks::ChecksWith, dealings::DealingsWith},
     step::command::{self, Mode, Page, Usage},
 };
 
-use crate::server::{Api, Reply, Routes, input::read_purpose};
+use crate::server::{
+    Api, Reply, Routes,
+    input::{read_purpose, require_purpose},
+};
 
 /// A customer's choices are looked for among the standing offers, and so many of the newest others.
 const OFFERS_READ: usize = 200;
@@ -32,6 +35,7 @@ pub fn routes() -> Routes {
     )
 }
 
+/// Handles `GET /v1/peers/{name}/dealings`.
 async fn dealings(api: Api, ShowDealings { name }: ShowDealings) -> Reply<DealingsJson> {
     let dealings = api.output(DealingsWith(name.clone())).await?.into();
     let chosen = if api.is_company() {
@@ -44,58 +48,57 @@ async fn dealings(api: Api, ShowDealings { name }: ShowDealings) -> Reply<Dealin
 
 async fn chosen_offers(api: &Api, name: String) -> Reply<Vec<ChosenOfferJson>> {
     let person = api.output(command::Peer { name }).await?.id;
-    let mut newest = api
-        .output(offers::List(Page {
-            limit: OFFERS_READ,
-            after: None,
-        }))
-        .await?;
+    let page = Page {
+        limit: OFFERS_READ,
+        after: None,
+    };
+    let mut newest = api.output(offers::List(page)).await?;
     if newest.next.is_some() {
+        // The page may lack some standing offers, so the complete list replaces those that it has.
         newest
             .items
             .retain(|view| view.wish.is_some() || view.ended.is_some());
         newest.items.extend(api.output(offers::Standing).await?);
     }
 
-    let theirs = |view: OwnView| {
-        let at = Time(view.chosen_by.iter().find(|by| by.person == person)?.at);
-        Some(ChosenOfferJson {
+    let mut chosen = Vec::new();
+    for view in newest.items {
+        let Some(choice) = view.chosen_by.iter().find(|choice| choice.person == person) else {
+            continue;
+        };
+        chosen.push(ChosenOfferJson {
             offer: view.id.long(),
             file: offer::write(&view.offer),
             name: view.offer.name,
-            at,
-        })
-    };
-    let mut chosen = Vec::from_iter(newest.items.into_iter().filter_map(theirs));
-    chosen.sort_by_key(|one| Reverse(one.at));
+            at: Time(choice.at),
+        });
+    }
+    chosen.sort_by_key(|offer| Reverse(offer.at));
     Ok(chosen)
 }
 
+/// Handles `POST /v1/peers/{name}/read`.
 async fn read_lent(api: Api, request: ReadLent) -> Reply<ReadLentJson> {
-    let purposes = Some(vec![read_purpose(&request.purpose)?]);
+    let purposes = Some(vec![require_purpose(&request.purpose)?]);
     let usage = Usage::Counted {
         reason: request.reason,
     };
     lent_values(&api, request.name, purposes, usage).await
 }
 
-async fn pass_on(
-    api: Api,
-    PassOn {
-        name,
-        to,
-        purpose,
-        reason,
-    }: PassOn,
-) -> Reply<ReadLentJson> {
-    let purposes = purpose
-        .as_deref()
-        .map(read_purpose)
-        .transpose()?
-        .map(|purpose| vec![purpose]);
-    lent_values(&api, name, purposes, Usage::Passed { to, reason }).await
+/// Handles `POST /v1/peers/{name}/passed`.
+async fn pass_on(api: Api, request: PassOn) -> Reply<ReadLentJson> {
+    let purpose = request.purpose.as_deref().map(read_purpose).transpose()?;
+    let purposes = purpose.map(|purpose| vec![purpose]);
+    let usage = Usage::Passed {
+        to: request.to,
+        reason: request.reason,
+    };
+    lent_values(&api, request.name, purposes, usage).await
 }
 
+/// Reads what one customer lends for these purposes, or for any. `usage` is what the customer is
+/// notified of.
 async fn lent_values(
     api: &Api,
     name: String,
@@ -122,14 +125,14 @@ async fn lent_values(
             answer.live.extend(to_texts(loan.selectors));
         }
         for (record, fields) in loan.records {
-            answer
-                .values
-                .extend(fields.into_iter().map(|(name, value)| ReadValueJson {
+            for (name, value) in fields {
+                answer.values.push(ReadValueJson {
                     path: record.field(name).to_string(),
                     r#type: value.kind_of().into(),
                     value: json::to_json(&value),
                     as_of: loan.as_of.and_then(Time::unless_never),
-                }));
+                });
+            }
         }
     }
     Ok(answer)

@@ -24,24 +24,23 @@ pub fn routes() -> Routes {
     .merge(super::dealings::routes())
 }
 
+/// Handles `POST /v1/peers/{name}/forget`.
 async fn forget(api: Api, ForgetPeer { name }: ForgetPeer) -> Reply<ForgottenJson> {
-    // Nothing may keep the relationship from ending, so a failure to list its loans is left to that
-    // command.
-    let loans: Vec<GrantJson> = convert_all(
-        crate::peers::loans(&api, Some(name.clone()))
-            .await
-            .unwrap_or_default(),
-    );
-    let recipients = RecipientJson::merged(loans.iter().flat_map(|loan| &loan.recipients));
-    let (revoked, who) = api.run(command::Forget { peer: name.clone() }).await?;
+    // Nothing may prevent the relationship from ending, so a failure to list its grants is ignored.
+    let grants = crate::peers::loans(&api, Some(name.clone())).await;
+    let grants: Vec<GrantJson> = convert_all(grants.unwrap_or_default());
+    let recipients = RecipientJson::merged(grants.iter().flat_map(|grant| &grant.recipients));
+
+    let (revoked, deliveries) = api.run(command::Forget { peer: name.clone() }).await?;
     Ok(ForgottenJson {
         peer: name,
         revoked,
-        told: told(who),
+        told: told(deliveries),
         recipients,
     })
 }
 
+/// Handles `POST /v1/peers/{name}/resume`.
 async fn resume(api: Api, ResumePeer { name }: ResumePeer) -> Reply<ResumedJson> {
     let grants = api.output(command::Resume { peer: name.clone() }).await?;
     Ok(ResumedJson {
@@ -50,6 +49,7 @@ async fn resume(api: Api, ResumePeer { name }: ResumePeer) -> Reply<ResumedJson>
     })
 }
 
+/// Handles `POST /v1/peers/{name}/accept-backup`.
 async fn accept_backup(api: Api, AcceptBackup { name }: AcceptBackup) -> Reply<ResumedJson> {
     api.run(command::AcceptBackup { peer: name.clone() })
         .await?;

@@ -18,6 +18,7 @@ pub fn routes() -> Routes {
     routes!("rights", [answer_right, preview_right]).merge(parts::routes())
 }
 
+/// Handles `POST /v1/rights/{id}/answer`.
 async fn answer_right(api: Api, answer: AnswerRight) -> Reply<SentRequestJson> {
     let mut guesses = GuessesJson::default();
     if matches!(answer.outcome, OutcomeWord::Done | OutcomeWord::Partly) {
@@ -27,12 +28,12 @@ async fn answer_right(api: Api, answer: AnswerRight) -> Reply<SentRequestJson> {
             .unwrap_or_default();
         guesses
             .probable
-            .retain(|one| !answer.include.contains(&one.record));
+            .retain(|unlinked| !answer.include.contains(&unlinked.record));
     }
 
     let answered = carry_out(&api, answer).await?;
     let left_out = guesses.probable;
-    let left_out_more = Some(guesses.more).filter(|more| *more > 0);
+    let left_out_more = (guesses.more > 0).then_some(guesses.more);
     Ok(SentRequestJson {
         left_out,
         left_out_more,
@@ -40,6 +41,8 @@ async fn answer_right(api: Api, answer: AnswerRight) -> Reply<SentRequestJson> {
     })
 }
 
+/// Signs the answer. Unless the company acted by hand, it also gives, erases or corrects the
+/// records.
 async fn carry_out(api: &Api, answer: AnswerRight) -> Reply<SentRequestJson> {
     let step = match answer.outcome {
         OutcomeWord::Done => Step::Done,
@@ -88,6 +91,7 @@ async fn carry_out(api: &Api, answer: AnswerRight) -> Reply<SentRequestJson> {
     api.answer(fulfil::Including { records, answer }).await
 }
 
+/// Handles `GET /v1/rights/{id}/preview`.
 async fn preview_right(
     api: Api,
     PreviewRight { id, q, record }: PreviewRight,
@@ -104,11 +108,16 @@ async fn preview_right(
     let customer = asker.chosen.clone().number();
     let unidentified = customer.is_none() && asker.chosen.name.is_none();
     let unlinked = unlinked_records::guess(&api, asker, sought).await?;
-    let corrections = plan.corrections.iter().map(|one| RightCorrectionJson {
-        path: one.path.to_string(),
-        old: one.old.as_ref().map(json::to_json),
-        new: json::to_json(&one.new),
-    });
+
+    let corrections = plan
+        .corrections
+        .iter()
+        .map(|correction| RightCorrectionJson {
+            path: correction.path.to_string(),
+            old: correction.old.as_ref().map(json::to_json),
+            new: json::to_json(&correction.new),
+        });
+    let recipients: Vec<RecipientJson> = convert_all(plan.recipients);
 
     Ok(RightPreviewJson {
         touches: (!plan.is_only_words).then(|| convert_all(&plan.outcome.done)),
@@ -118,6 +127,6 @@ async fn preview_right(
         customer,
         unidentified,
         unlinked,
-        recipients: RecipientJson::merged(&convert_all::<RecipientJson>(plan.recipients)),
+        recipients: RecipientJson::merged(&recipients),
     })
 }

@@ -23,7 +23,7 @@ use allod_protocol::{
 use crate::server::{
     Api, Reply, Routes, bad_parameter,
     input::{read_kind, record_path},
-    page, read_optional_time,
+    page, read_time,
 };
 
 pub fn routes() -> Routes {
@@ -53,28 +53,34 @@ fn field(
 ) -> Result<(FieldName, Value), Refusal> {
     let path = || format!("{record}/{name}");
     let name = FieldName::parse(name).map_err(|error| Refusal::bad_path(&path(), &error))?;
-    let expected = Schema::of(&record.kind).and_then(|schema| schema.type_of(&name));
-    let value = expected
-        .and_then(|expected| from_json(expected, json).ok())
-        .map_or_else(
-            || match untyped_scalar(json) {
-                Some(scalar) => Ok(Value::Scalar(scalar)),
-                None => from_json(
-                    if json.is_array() {
-                        Type::List
-                    } else {
-                        Type::Map
-                    },
-                    json,
-                ),
-            },
-            Ok,
-        );
 
-    Ok((
-        name,
-        value.map_err(|error| Refusal::bad_value(&path(), &error))?,
-    ))
+    let expected = Schema::of(&record.kind).and_then(|schema| schema.type_of(&name));
+    if let Some(expected) = expected
+        && let Ok(value) = from_json(expected, json)
+    {
+        return Ok((name, value));
+    }
+    if let Some(scalar) = untyped_scalar(json) {
+        return Ok((name, Value::Scalar(scalar)));
+    }
+
+    let container = if json.is_array() {
+        Type::List
+    } else {
+        Type::Map
+    };
+    let value = from_json(container, json).map_err(|error| Refusal::bad_value(&path(), &error))?;
+    Ok((name, value))
+}
+
+fn parse_retained(retained: KindKeptJson) -> Reply<SystemKeeps> {
+    let until = retained.until.as_deref().map(read_time).transpose()?;
+    Ok(SystemKeeps {
+        kind: read_kind(&retained.kind)?,
+        records: retained.records,
+        until,
+        ground: retained.ground,
+    })
 }
 
 /// The open requests by due date, without those whose asker is in doubt.
@@ -107,27 +113,10 @@ pub async fn put_part(
         .collect::<Result<_, _>>()?;
     let erased = erased
         .iter()
-        .map(|one| Ok((read_kind(&one.kind)?, one.records)))
+        .map(|count| Ok((read_kind(&count.kind)?, count.records)))
         .collect::<Result<_, Failure>>()?;
-    let keeps = |KindKeptJson {
-                     kind,
-                     records,
-                     until,
-                     ground,
-                 }| {
-        let until = read_optional_time(&until)?;
-        Ok(SystemKeeps {
-            kind: read_kind(&kind)?,
-            records,
-            until,
-            ground,
-        })
-    };
+    let kept = kept.into_iter().map(parse_retained).collect::<Reply<_>>()?;
 
-    let kept = kept
-        .into_iter()
-        .map(keeps)
-        .collect::<Result<_, Failure>>()?;
     let put = PutPart {
         system,
         person,
@@ -144,6 +133,7 @@ pub async fn put_part(
     })
 }
 
+/// Handles `POST /v1/parts/{id}`.
 async fn give_part(api: Api, GivePart { id, system, body }: GivePart) -> Reply<WaitingForJson> {
     put_part(&api, system, None, id, body).await
 }

@@ -29,23 +29,26 @@ pub fn routes() -> Routes {
     )
 }
 
-async fn request_right(api: Api, new: RequestRight) -> Reply<SentRequestJson> {
-    let peer = petname(&api, new.who).await?;
+/// Handles `POST /v1/rights`.
+async fn request_right(api: Api, request: RequestRight) -> Reply<SentRequestJson> {
+    let peer = petname(&api, request.who).await?;
     api.answer(rights::New {
         peer,
-        right: new.right.into(),
-        paths: new.paths,
-        text: new.text,
+        right: request.right.into(),
+        paths: request.paths,
+        text: request.text,
     })
     .await
 }
 
+/// Handles `GET /v1/rights`.
 async fn list_rights(api: Api, others: Others, request: ListRights) -> Reply<Items<RequestJson>> {
     let ours = request
         .direction
         .map(|direction| direction == RequestDirection::Out);
     let page = page(request.limit, request.after)?;
     let is_waiting = request.waiting;
+
     let own = if is_waiting {
         api.answer(rights::ListWaiting(others.own_page(&page)))
             .await?
@@ -59,7 +62,9 @@ async fn list_rights(api: Api, others: Others, request: ListRights) -> Reply<Ite
             None => api.answer(list).await?,
         }
     };
+
     let is_by_due = is_waiting || ours == Some(false);
+    // Open requests to us come first, by their due date. All others follow, oldest first.
     let order = |request: &RequestJson| {
         let due = (is_by_due && request.next.is_some()).then_some(request.due);
         (due.is_none(), due, request.asked)
@@ -67,6 +72,7 @@ async fn list_rights(api: Api, others: Others, request: ListRights) -> Reply<Ite
     Ok(others.merge(&page, own, order).await)
 }
 
+/// Handles `GET /v1/rights/{id}`.
 async fn show_right(api: Api, ShowRight { id }: ShowRight) -> Reply<RequestJson> {
     Ok(match api.host.hooks.show_right {
         Some(hook) => hook(&api, &id).await?,

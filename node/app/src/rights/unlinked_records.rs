@@ -7,10 +7,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use allod_api::{EvidenceJson, GuessesJson, SameWord, UnlinkedJson};
-use allod_core::index::{
-    Index,
-    links::{Lookup, phone_key},
-};
 use allod_formats::payee::key;
 use allod_messages::{record_text::text_in, things::ME};
 use allod_protocol::{
@@ -21,6 +17,10 @@ use allod_protocol::{
         fulfil::clues::{Clue, Clues, Sort},
     },
     step::command::{PeerState, ReadPeople, Usage},
+};
+use allod_search::{
+    Index,
+    links::{Lookup, phone_key},
 };
 use serde_json::Value;
 
@@ -45,22 +45,36 @@ pub struct Sought {
     pub records: Vec<String>,
 }
 
+impl Sought {
+    /// The records that are named, and then those in which the words stand.
+    fn into_records(self, index: &Index) -> Vec<String> {
+        let mut records = self.records;
+        if let Some(words) = &self.words {
+            records.extend(index.unlinked(Lookup::Phone(words)));
+            records.extend(index.unlinked(Lookup::Phrase(words)));
+            records.extend(index.unlinked(Lookup::Beginnings(words)));
+        }
+        records
+    }
+}
+
+/// Finds the unlinked records that may be about the asker, and those that the company searches for.
 /// Returns `None` for a request whose answer takes no records.
-pub async fn guess(api: &Api, asker: Clues, sought: Sought) -> Reply<Option<GuessesJson>> {
+pub async fn guess(api: &Api, asker: Clues, search: Sought) -> Reply<Option<GuessesJson>> {
     let Some(clues) = asker.clues else {
         return Ok(None);
     };
 
-    let mut all = with_index(api, move |index| {
-        guesses(index, &clues, &asker.paths, sought)
+    let mut result = with_index(api, move |index| {
+        guesses(index, &clues, &asker.paths, search)
     })
     .await?;
     let number = asker.chosen.number();
-    for list in [&mut all.probable, &mut all.found] {
-        let of_other_customers = of_other_customers(api, list, number.as_deref()).await?;
-        list.retain(|one| !of_other_customers.contains(&one.record));
+    for list in [&mut result.probable, &mut result.found] {
+        let foreign = of_other_customers(api, list, number.as_deref()).await?;
+        list.retain(|unlinked| !foreign.contains(&unlinked.record));
     }
-    Ok(Some(all))
+    Ok(Some(result))
 }
 
 /// Those of these records that carry the number of another connected customer. They are never
@@ -70,36 +84,37 @@ async fn of_other_customers(
     list: &[UnlinkedJson],
     number: Option<&str>,
 ) -> Reply<BTreeSet<String>> {
-    let records = Vec::from_iter(
-        list.iter()
-            .filter_map(|one| one.record.parse::<RecordPath>().ok()),
-    );
+    let records: Vec<RecordPath> = list
+        .iter()
+        .filter_map(|unlinked| unlinked.record.parse().ok())
+        .collect();
     let standings = api.output(Standings(records.clone())).await?;
-    let mut of_other_customers = BTreeSet::new();
+
+    let mut foreign = BTreeSet::new();
     for (record, standing) in records.iter().zip(standings) {
         let Standing::Offered(id, _) = standing else {
             continue;
         };
 
-        let owner = api
-            .output(ReadPeople {
-                people: vec![id],
-                purposes: None,
-                usage: Usage::NoValues,
-            })
-            .await?;
-        if owner
+        let read_owner = ReadPeople {
+            people: vec![id],
+            purposes: None,
+            usage: Usage::NoValues,
+        };
+        let owners = api.output(read_owner).await?;
+        let is_of_other_customer = owners
             .iter()
-            .any(|owner| owner.state != PeerState::Closed && owner.customer.as_deref() != number)
-        {
-            of_other_customers.insert(record.to_string());
+            .any(|owner| owner.state != PeerState::Closed && owner.customer.as_deref() != number);
+        if is_of_other_customer {
+            foreign.insert(record.to_string());
         }
     }
-    Ok(of_other_customers)
+    Ok(foreign)
 }
 
-fn guesses(index: &Index, clues: &[Clue], paths: &[String], sought: Sought) -> GuessesJson {
-    let read = |record: String| {
+/// Lists the probable records, likeliest first, and then those that the company's search finds.
+fn guesses(index: &Index, clues: &[Clue], paths: &[String], search: Sought) -> GuessesJson {
+    let load_if_covered = |record: String| {
         let fields = index.fields(&record);
         is_covered(&record, &fields, paths).then(|| UnlinkedJson {
             evidence: evidence(&fields, clues),
@@ -107,48 +122,56 @@ fn guesses(index: &Index, clues: &[Clue], paths: &[String], sought: Sought) -> G
             fields,
         })
     };
-    let mut probable = Vec::new();
-    for record in candidates(index, clues) {
-        probable.extend(read(record).filter(|one| !one.evidence.is_empty()));
-    }
-    let is_vague = |one: &UnlinkedJson| {
-        one.evidence
-            .iter()
-            .all(|one| one.same == SameWord::PartOfName)
-    };
-    probable.sort_by_cached_key(|one| {
-        (
-            is_vague(one),
-            one.evidence[0],
-            std::cmp::Reverse(one.evidence.len()),
-        )
-    });
-    let all = probable.len();
-    let specific = probable.partition_point(|one| !is_vague(one));
-    probable.truncate(LISTED_MAX.min(specific + VAGUE_MAX));
 
-    let named = sought.records.len();
-    let mut records = sought.records;
-    if let Some(words) = &sought.words {
-        records.extend(index.unlinked(Lookup::Phone(words)));
-        records.extend(index.unlinked(Lookup::Phrase(words)));
-        records.extend(index.unlinked(Lookup::Beginnings(words)));
-    }
-    let mut seen = BTreeSet::from_iter(probable.iter().map(|one| one.record.clone()));
-    let mut found = Vec::new();
-    for record in records
+    let mut probable: Vec<UnlinkedJson> = candidates(index, clues)
         .into_iter()
-        .filter(|record| seen.insert(record.clone()))
-    {
-        if found.len() < named + LISTED_MAX {
-            found.extend(read(record));
+        .filter_map(load_if_covered)
+        .filter(|unlinked| !unlinked.evidence.is_empty())
+        .collect();
+    let more = rank_and_truncate(&mut probable);
+
+    let found_max = search.records.len() + LISTED_MAX;
+    let mut listed: BTreeSet<String> = probable
+        .iter()
+        .map(|unlinked| unlinked.record.clone())
+        .collect();
+    let mut found = Vec::new();
+    for record in search.into_records(index) {
+        if found.len() < found_max && listed.insert(record.clone()) {
+            found.extend(load_if_covered(record));
         }
     }
     GuessesJson {
-        more: (all - probable.len()) as u64,
         probable,
+        more,
         found,
     }
+}
+
+/// Sorts records by the strength of their evidence, and drops the weakest. Returns how many it
+/// dropped.
+fn rank_and_truncate(probable: &mut Vec<UnlinkedJson>) -> u64 {
+    probable.sort_by_cached_key(|unlinked| {
+        let strongest = unlinked.evidence[0];
+        (
+            is_vague(unlinked),
+            strongest,
+            std::cmp::Reverse(unlinked.evidence.len()),
+        )
+    });
+
+    let total = probable.len();
+    let specific = probable.partition_point(|unlinked| !is_vague(unlinked));
+    probable.truncate(LISTED_MAX.min(specific + VAGUE_MAX));
+    (total - probable.len()) as u64
+}
+
+/// Whether a record shares only a part of a name with the asker.
+fn is_vague(unlinked: &UnlinkedJson) -> bool {
+    unlinked
+        .evidence
+        .iter()
+        .all(|evidence| evidence.same == SameWord::PartOfName)
 }
 
 /// Whether the request asks for some of this record. None asks for the company's own card or for
@@ -168,6 +191,7 @@ fn is_covered(record: &str, fields: &Value, paths: &[String]) -> bool {
         && texts(fields).any(|(field, _)| paths.is_empty() || is_asked(field))
 }
 
+/// The name of each field, with its value as text.
 fn texts(fields: &Value) -> impl Iterator<Item = (&str, String)> {
     fields
         .as_object()
@@ -189,108 +213,120 @@ fn candidates(index: &Index, clues: &[Clue]) -> BTreeSet<String> {
         records.extend(found);
 
         // A common name has more records than one look-up returns.
-        for postcode in clues
-            .iter()
-            .filter(|clue| *sort == Sort::Name && clue.sort == Sort::Postcode)
-            .take(2)
-        {
-            records.extend(index.unlinked(Lookup::Words(&format!("{} {text}", postcode.text))));
+        if *sort == Sort::Name {
+            let postcodes = clues.iter().filter(|clue| clue.sort == Sort::Postcode);
+            for postcode in postcodes.take(2) {
+                let words = format!("{} {text}", postcode.text);
+                records.extend(index.unlinked(Lookup::Words(&words)));
+            }
         }
     }
     records
 }
 
+/// What a record has in common with the asker, strongest first.
 fn evidence(fields: &Value, clues: &[Clue]) -> Vec<EvidenceJson> {
-    let all: Vec<(&str, String)> = texts(fields).collect();
-    let of = |parts: &[&str]| {
-        let fitting = all
-            .iter()
-            .filter(|(field, _)| parts.iter().any(|part| field.contains(part)));
-        Vec::from_iter(fitting.map(|(_, text)| text.trim()))
-    };
-    let name = key(&of(&NAME_FIELDS).join(" "));
-    let name: Vec<&str> = name.split(' ').collect();
-    let postcodes = of(&["postcode", "postal", "zip"]);
-    let has_postcode =
+    let record = RecordTexts(texts(fields).collect());
+    let postcodes = record.values_of(&["postcode", "postal", "zip"]);
+    let is_same_postcode =
         |clue: &&Clue| clue.sort == Sort::Postcode && postcodes.contains(&clue.text.trim());
 
-    // For each thing that is the same, whether all clues that say so are the asker's own word.
-    let mut found: BTreeMap<SameWord, bool> = BTreeMap::new();
-    let mut note = |same, is_own_word: bool| *found.entry(same).or_insert(true) &= is_own_word;
-    for Clue {
-        is_own_word,
-        sort,
-        text,
-    } in clues
-    {
-        let words = key(text);
-        let text = text.trim();
-        match sort {
-            Sort::Number if of(&NUMBER_FIELDS).contains(&text) => {
-                note(SameWord::Number, *is_own_word)
-            }
-            Sort::Email
-                if all
-                    .iter()
-                    .any(|(_, value)| value.trim().eq_ignore_ascii_case(text)) =>
-            {
-                note(SameWord::Email, *is_own_word);
-            }
-            Sort::Phone
-                if of(&["phone"])
-                    .into_iter()
-                    .filter_map(phone_key)
-                    .any(|one| Some(one) == phone_key(text)) =>
-            {
-                note(SameWord::Phone, *is_own_word);
-            }
-            Sort::Name
-                if !words.is_empty() && words.split(' ').all(|word| name.contains(&word)) =>
-            {
-                let is_whole = words.contains(' ') || name.len() == 1;
-                note(
-                    if is_whole {
-                        SameWord::Name
-                    } else {
-                        SameWord::PartOfName
-                    },
-                    *is_own_word,
-                );
+    // For each likeness, whether all clues that show it are the asker's own word.
+    let mut likenesses: BTreeMap<SameWord, bool> = BTreeMap::new();
+    let mut add = |same, is_own_word: bool| *likenesses.entry(same).or_insert(true) &= is_own_word;
+    for clue in clues {
+        let Some(same) = record.likeness(clue) else {
+            continue;
+        };
+        add(same, clue.is_own_word);
 
-                if is_whole {
-                    for postcode in clues.iter().filter(has_postcode) {
-                        note(
-                            SameWord::NameAndPostcode,
-                            *is_own_word || postcode.is_own_word,
-                        );
-                    }
-                }
+        if same == SameWord::Name {
+            for postcode in clues.iter().filter(is_same_postcode) {
+                add(
+                    SameWord::NameAndPostcode,
+                    clue.is_own_word || postcode.is_own_word,
+                );
             }
-            _ => {}
         }
     }
+    drop_weaker_likenesses(&mut likenesses);
 
-    // A weaker likeness of the name says nothing new, unless it rests on the company's word and the
-    // stronger does not.
-    let weaker = [
+    let mut strongest_first: Vec<_> = likenesses
+        .into_iter()
+        .map(|(same, own_word)| EvidenceJson { own_word, same })
+        .collect();
+    strongest_first.sort_unstable();
+    strongest_first
+}
+
+/// A weaker likeness of the name says nothing new, unless it rests on the company's word and the
+/// stronger does not.
+fn drop_weaker_likenesses(likenesses: &mut BTreeMap<SameWord, bool>) {
+    let pairs = [
         (SameWord::Name, SameWord::PartOfName),
         (SameWord::NameAndPostcode, SameWord::Name),
     ];
-    for (strong, weak) in weaker {
-        if found
-            .get(&strong)
-            .zip(found.get(&weak))
-            .is_some_and(|(strong, weak)| !strong || *weak)
+    for (strong, weak) in pairs {
+        if let Some(&is_strong_own_word) = likenesses.get(&strong)
+            && let Some(&is_weak_own_word) = likenesses.get(&weak)
+            && (!is_strong_own_word || is_weak_own_word)
         {
-            found.remove(&weak);
+            likenesses.remove(&weak);
+        }
+    }
+}
+
+/// The name of each field of one record, with its value as text.
+struct RecordTexts<'r>(Vec<(&'r str, String)>);
+
+impl RecordTexts<'_> {
+    /// The trimmed values of the fields whose names contain one of these parts.
+    fn values_of(&self, name_parts: &[&str]) -> Vec<&str> {
+        self.0
+            .iter()
+            .filter(|(name, _)| name_parts.iter().any(|part| name.contains(part)))
+            .map(|(_, value)| value.trim())
+            .collect()
+    }
+
+    /// What the record has in common with one clue. A postcode alone shows nothing.
+    fn likeness(&self, clue: &Clue) -> Option<SameWord> {
+        let text = clue.text.trim();
+        match clue.sort {
+            Sort::Number if self.values_of(&NUMBER_FIELDS).contains(&text) => {
+                Some(SameWord::Number)
+            }
+            Sort::Email if self.has_email(text) => Some(SameWord::Email),
+            Sort::Phone if self.has_phone(text) => Some(SameWord::Phone),
+            Sort::Name => self.name_likeness(&clue.text),
+            _ => None,
         }
     }
 
-    let mut evidence = Vec::from_iter(
-        found
-            .into_iter()
-            .map(|(same, own_word)| EvidenceJson { own_word, same }),
-    );
-    evidence.sort_unstable();
-    evidence
+    fn has_email(&self, email: &str) -> bool {
+        self.0
+            .iter()
+            .any(|(_, value)| value.trim().eq_ignore_ascii_case(email))
+    }
+
+    fn has_phone(&self, phone: &str) -> bool {
+        let mut own_keys = self.values_of(&["phone"]).into_iter().filter_map(phone_key);
+        own_keys.any(|own_key| Some(own_key) == phone_key(phone))
+    }
+
+    /// How far the record's names match this one, if they have each of its words.
+    fn name_likeness(&self, name: &str) -> Option<SameWord> {
+        let own_name = key(&self.values_of(&NAME_FIELDS).join(" "));
+        let own_words: Vec<&str> = own_name.split(' ').collect();
+        let name = key(name);
+        if name.is_empty() || !name.split(' ').all(|word| own_words.contains(&word)) {
+            return None;
+        }
+
+        if name.contains(' ') || own_words.len() == 1 {
+            Some(SameWord::Name)
+        } else {
+            Some(SameWord::PartOfName)
+        }
+    }
 }

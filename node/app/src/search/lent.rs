@@ -45,15 +45,14 @@ impl LentSearch {
             after: self.after,
         };
         let listed = reading::list(tx, &peer, self.kind.as_ref(), None, purpose, None, &page)?;
-        let wanted = key(&self.text);
+        let query = key(&self.text);
         let mut found = Vec::new();
 
         for record in &listed.items {
-            for path in record
-                .fields
-                .iter()
-                .flat_map(|field| format!("{}/{field}", record.id).parse::<FieldPath>())
-            {
+            for field in &record.fields {
+                let Ok(path) = format!("{}/{field}", record.id).parse::<FieldPath>() else {
+                    continue;
+                };
                 // What is lent by reference has no copy here to look through.
                 let ReadOutcome::Value { view, .. } =
                     reading::read(tx, &peer, &path, purpose, None)?
@@ -62,12 +61,7 @@ impl LentSearch {
                 };
 
                 let text = key(&view.value.to_string());
-                let begins_a_word =
-                    |start: &str| text.split(' ').any(|word| word.starts_with(start));
-                if view.value.kind_of() != Type::Bytes
-                    && !wanted.is_empty()
-                    && wanted.split(' ').all(begins_a_word)
-                {
+                if view.value.kind_of() != Type::Bytes && matches_query(&text, &query) {
                     found.push((text.len(), path));
                 }
             }
@@ -115,4 +109,10 @@ impl LentSearch {
             .await?;
         Ok((fields, has_more))
     }
+}
+
+/// Whether each word of the query begins a word of the text. An empty query matches nothing.
+fn matches_query(text: &str, query: &str) -> bool {
+    let begins_a_word = |prefix: &str| text.split(' ').any(|word| word.starts_with(prefix));
+    !query.is_empty() && query.split(' ').all(begins_a_word)
 }

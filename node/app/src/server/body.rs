@@ -30,12 +30,12 @@ pub async fn answer<F: Future<Output = Failure>>(
     too_slow: impl Fn() -> F,
 ) -> Response {
     let (mut parts, body) = request.into_parts();
-    let whole = match read(&parts, body, file_max_bytes, too_slow).await {
-        Ok(whole) => whole,
+    let bytes = match read(&parts, body, file_max_bytes, too_slow).await {
+        Ok(bytes) => bytes,
         // The rest of the body is not read, so the connection must end.
         Err(failure) => return ([(CONNECTION, "close")], ApiError(failure)).into_response(),
     };
-    parts.extensions.insert(Whole(Arc::new(whole)));
+    parts.extensions.insert(Whole(Arc::new(bytes)));
     let Ok(response) = router
         .oneshot(Request::from_parts(parts, Body::empty()))
         .await;
@@ -50,13 +50,7 @@ async fn read<F: Future<Output = Failure>>(
     too_slow: impl Fn() -> F,
 ) -> Result<Zeroizing<Vec<u8>>, Failure> {
     let mut deadline = pin!(too_slow());
-    let is_file = [
-        ImportFile::ROUTE,
-        UploadFile::ROUTE,
-        UploadAttachment::ROUTE,
-    ]
-    .iter()
-    .any(|upload| upload.is(parts.method.as_str(), parts.uri.path()));
+    let is_file = is_upload(parts);
     let size_max_bytes = if is_file {
         file_max_bytes
     } else {
@@ -71,7 +65,7 @@ async fn read<F: Future<Output = Failure>>(
         return Err(too_large());
     }
 
-    let mut whole: Zeroizing<Vec<u8>> = Zeroizing::default();
+    let mut buffer: Zeroizing<Vec<u8>> = Zeroizing::default();
     loop {
         let frame = tokio::select! {
             biased;
@@ -81,7 +75,9 @@ async fn read<F: Future<Output = Failure>>(
         if is_file {
             deadline.set(too_slow());
         }
-        let Some(frame) = frame else { return Ok(whole) };
+        let Some(frame) = frame else {
+            return Ok(buffer);
+        };
 
         let frame = frame.map_err(|error| NodeRefusal::BadBody {
             why: error.to_string(),
@@ -89,16 +85,29 @@ async fn read<F: Future<Output = Failure>>(
         let Ok(data) = frame.into_data() else {
             continue;
         };
-        if whole.len() + data.len() > size_max_bytes {
+
+        if buffer.len() + data.len() > size_max_bytes {
             return Err(too_large());
         }
 
-        if whole.capacity() - whole.len() < data.len() {
+        if buffer.capacity() - buffer.len() < data.len() {
             // A vector that grows by itself would leave its old bytes unwiped.
-            let mut larger = Zeroizing::new(Vec::with_capacity(2 * whole.len() + data.len()));
-            larger.extend_from_slice(&whole);
-            whole = larger;
+            let mut larger = Zeroizing::new(Vec::with_capacity(2 * buffer.len() + data.len()));
+            larger.extend_from_slice(&buffer);
+            buffer = larger;
         }
-        whole.extend_from_slice(&data);
+        buffer.extend_from_slice(&data);
     }
+}
+
+/// Whether the body of this request is a file.
+fn is_upload(parts: &Parts) -> bool {
+    let uploads = [
+        ImportFile::ROUTE,
+        UploadFile::ROUTE,
+        UploadAttachment::ROUTE,
+    ];
+    uploads
+        .iter()
+        .any(|route| route.is(parts.method.as_str(), parts.uri.path()))
 }

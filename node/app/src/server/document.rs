@@ -13,10 +13,11 @@ use super::{
 };
 
 /// What the statuses of the control API's refusals mean.
-pub const REFUSED: &str = "Why it was not done. 400 wrong usage or unusable content, 403 refused, 404 not \
-                                  found, 409 conflict, 413 too large, 423 locked, 500 failed or damaged, 504 no live \
-                                  answer";
+pub const REFUSED: &str = "Why it was not done. 400 wrong usage or unusable content, \
+    403 refused, 404 not found, 409 conflict, 413 too large, 423 locked, \
+    500 failed or damaged, 504 no live answer";
 
+/// The members of the object at this JSON pointer. There are none if it is no object.
 fn members<'a>(
     parent: &'a mut Value,
     pointer: &str,
@@ -52,9 +53,9 @@ impl Schemas {
 
     /// Adds them to the document's schemas, and returns what stands for the type.
     fn add_to(self, schemas: &mut Value) -> Value {
-        self.named
-            .into_iter()
-            .for_each(|(name, schema)| schemas[name] = schema);
+        for (name, schema) in self.named {
+            schemas[name] = schema;
+        }
         if self.is_inline {
             return self.own;
         }
@@ -65,10 +66,11 @@ impl Schemas {
 
 /// The schema that this one refers to, or else this one.
 fn resolved<'s>(schema: &'s Value, schemas: &'s Value) -> &'s Value {
-    schema["$ref"]
-        .as_str()
-        .and_then(|path| path.rsplit('/').next())
-        .map_or(schema, |name| &schemas[name])
+    let Some(reference) = schema["$ref"].as_str() else {
+        return schema;
+    };
+    let name = reference.rsplit('/').next().unwrap_or_default();
+    &schemas[name]
 }
 
 /// A field of an operation that travels in the query.
@@ -86,11 +88,11 @@ impl QueryField {
         let declared = cases
             .find(|case| case["type"] != "null")
             .unwrap_or(declared);
+
         let mut schema = resolved(declared, schemas).clone();
-        declared
-            .get("description")
-            .into_iter()
-            .for_each(|meaning| schema["description"] = meaning.clone());
+        if let Some(description) = declared.get("description") {
+            schema["description"] = description.clone();
+        }
         if let Some(first) = schema["type"].get(0) {
             schema["type"] = first.clone();
         }
@@ -113,8 +115,8 @@ pub struct Entry {
     pub(super) has_body: bool,
     tag: &'static str,
     pub(super) handler: &'static str,
-    /// Those of the request and of the answer.
-    schemas: [Described; 2],
+    request: Described,
+    answer: Described,
 }
 
 impl Entry {
@@ -125,20 +127,24 @@ impl Entry {
         } else {
             Described::of::<O::Answer>()
         };
-        Self::new(O::ROUTE, tag, handler, [Described::of::<O>(), answer])
+        Self::new(O::ROUTE, tag, handler, Described::of::<O>(), answer)
     }
 
     fn new(
         route: Route,
         tag: &'static str,
         handler: &'static str,
-        schemas: [Described; 2],
+        request: Described,
+        answer: Described,
     ) -> Self {
-        let mut named = Value::Null;
-        let request = Schemas::of(schemas[0]).add_to(&mut named);
-        let request = resolved(&request, &named);
-        let fields = request["properties"].as_object().into_iter().flatten();
-        let fields = Vec::from_iter(fields.map(|(name, _)| QueryField::new(name, request, &named)));
+        let mut schemas = Value::Null;
+        let reference = Schemas::of(request).add_to(&mut schemas);
+        let schema = resolved(&reference, &schemas);
+        let properties = schema["properties"].as_object().into_iter().flatten();
+        let fields: Vec<_> = properties
+            .map(|(name, _)| QueryField::new(name, schema, &schemas))
+            .collect();
+
         let has_body = !route.has_query() && !fields.is_empty();
         Self {
             route,
@@ -146,7 +152,8 @@ impl Entry {
             has_body,
             tag,
             handler,
-            schemas,
+            request,
+            answer,
         }
     }
 
@@ -158,16 +165,17 @@ impl Entry {
 
     /// The operation's object in the document. The schemas that it names are added to `schemas`.
     fn described(&self, schemas: &mut Value) -> Value {
-        let [mut request, answer] = self.schemas.map(Schemas::of);
+        let request = Schemas::of(self.request);
+        let answer = Schemas::of(self.answer);
         let route = self.route;
-        let declared = request.own.clone();
         let mut operation = json!({
-            "tags": [self.tag],
-            "summary": declared["description"].as_str().unwrap_or_default(),
-            "operationId": self.handler.rsplit(':').next().map(str::trim),
-            "parameters": self.parameters(&request.name),
-            "responses": { "200": { "description": route.answer } },
-        });
+        "tags": [self.tag],
+        "summary": request.own["description"].as_str().unwrap_or_default(),
+                "operationId": self.handler.rsplit(':').next().map(str::trim),
+                "parameters": self.parameters(&request.name),
+                "responses": { "200": { "description": route.answer } },
+            });
+
         let response = &mut operation["responses"]["200"];
         response["content"][route.media_type]["schema"] = answer.add_to(schemas);
         for (name, kind, meaning) in route.answer_headers {
@@ -182,80 +190,70 @@ impl Entry {
                 true,
             );
         } else if self.has_body {
-            let fields = declared["properties"]
-                .as_object()
-                .filter(|fields| fields.len() == 1);
-            let whole = fields.and_then(|fields| fields.get("body")).cloned();
-            request.is_inline = whole.is_some();
-            let owner = request.name.clone();
-            let schema = whole.unwrap_or(request.add_to(schemas));
-            let mut body = resolved(&schema, schemas).clone();
-            combine(&mut body, &owner);
-            let is_required =
-                body.get("required").is_some() || body["additionalProperties"] != false;
-            operation["requestBody"] = request_body("application/json", &schema, is_required);
+            operation["requestBody"] = json_request_body(request, schemas);
         }
         operation
     }
 
+    /// The parameters in the path, the headers and the query. `owner` is the name of the request's
+    /// type.
     fn parameters(&self, owner: &str) -> Vec<Parameter<'_>> {
-        let parameter = |name, place, required: bool, mut schema: Value| {
-            constrain(&mut schema, owner, name);
-            let description = schema
-                .as_object_mut()
-                .and_then(|schema| schema.remove("description"));
-            if place == Place::Query && !required && schema["type"] == "string" {
-                // An empty text counts as none.
-                schema = schema_of([AnyOf(vec![schema, schema_of([Const("".into())])])]);
-            }
-
-            Parameter {
-                name,
-                r#in: place,
-                required,
-                explode: None,
-                schema,
-                description,
-            }
-        };
-
-        let parts = self.route.parts.iter().map(|name| {
-            let place = if self.route.has_segment(name) {
+        let mut parameters = Vec::new();
+        for name in self.route.parts {
+            let location = if self.route.has_segment(name) {
                 Place::Path
             } else {
                 Place::Query
             };
-            parameter(name, place, true, schema_of([Type("string"), MinLength(1)]))
-        });
-
-        let headers = self
-            .route
-            .headers
-            .iter()
-            .map(|(name, is_required, meaning)| {
-                parameter(
-                    name,
-                    Place::Header,
-                    *is_required,
-                    schema_of([Type("string"), Description(meaning)]),
-                )
-            });
-
-        let query = self.query.iter().map(|field| {
-            parameter(
+            let schema = schema_of([Type("string"), MinLength(1)]);
+            let is_required = true;
+            parameters.push(Parameter::new(owner, name, location, is_required, schema));
+        }
+        for &(name, is_required, meaning) in self.route.headers {
+            let schema = schema_of([Type("string"), Description(meaning)]);
+            parameters.push(Parameter::new(
+                owner,
+                name,
+                Place::Header,
+                is_required,
+                schema,
+            ));
+        }
+        for field in &self.query {
+            let schema = field.schema.clone();
+            parameters.push(Parameter::new(
+                owner,
                 &field.name,
                 Place::Query,
                 field.is_required,
-                field.schema.clone(),
-            )
-        });
-        let parameters = parts.chain(headers).chain(query);
-        if owner == allod_api::ShowAccess::name() {
-            vec![joined(parameters, owner)]
-        } else {
-            parameters.collect()
+                schema,
+            ));
         }
+
+        if owner == allod_api::ShowAccess::name() {
+            return vec![joined(parameters, owner)];
+        }
+        parameters
     }
+}
+
+/// The `requestBody` of an operation that takes JSON. The schemas that it names are added to
+/// `schemas`.
+fn json_request_body(mut request: Schemas, schemas: &mut Value) -> Value {
+    // A request whose only field is `body` has that field's type as its whole body.
+    let whole_body = match request.own["properties"].as_object() {
+        Some(fields) if fields.len() == 1 => fields.get("body").cloned(),
+        _ => None,
+    };
+    request.is_inline = whole_body.is_some();
+    let owner = request.name.clone();
+    let reference = request.add_to(schemas);
+    let schema = whole_body.unwrap_or(reference);
+
+    let mut body = resolved(&schema, schemas).clone();
+    combine(&mut body, &owner);
+    let is_required = body.get("required").is_some() || body["additionalProperties"] != false;
+    request_body("application/json", &schema, is_required)
 }
 
 /// The document of these operations. `refused` describes the error response that all of them have.
@@ -271,22 +269,30 @@ pub fn document(entries: &[Arc<Entry>], title: &str, description: &str, refused:
         paths[entry.route.path][entry.route.method.to_lowercase()] = operation;
     }
 
-    // Only the types of requests refuse unknown members.
-    for (owner, request) in
-        members(&mut schemas, "").filter(|(_, schema)| schema["additionalProperties"] == false)
-    {
-        members(request, "/properties").for_each(|(name, schema)| constrain(schema, owner, name));
+    for (owner, request) in members(&mut schemas, "") {
+        // Only the types of requests refuse unknown members.
+        if request["additionalProperties"] != false {
+            continue;
+        }
+        for (name, schema) in members(request, "/properties") {
+            constrain(schema, owner, name);
+        }
         combine(request, owner);
     }
 
-    [&mut paths, &mut schemas]
-        .into_iter()
-        .filter_map(Value::as_object_mut)
-        .for_each(serde_json::Map::sort_keys);
+    for section in [&mut paths, &mut schemas] {
+        if let Some(section) = section.as_object_mut() {
+            section.sort_keys();
+        }
+    }
     json!({
-        "openapi": "3.1.0",
-        "info": { "title": title, "description": description, "version": env!("CARGO_PKG_VERSION") },
-        "paths": paths,
+    "openapi": "3.1.0",
+    "info": {
+        "title": title,
+        "description": description,
+        "version": env!("CARGO_PKG_VERSION"),
+    },
+    "paths": paths,
         "components": { "schemas": schemas },
     })
 }
@@ -307,6 +313,29 @@ struct Parameter<'e> {
     description: Option<Value>,
 }
 
+impl<'e> Parameter<'e> {
+    /// A parameter of the operation `owner`, with the constraints that go with its name.
+    fn new(owner: &str, name: &'e str, location: Place, required: bool, mut schema: Value) -> Self {
+        constrain(&mut schema, owner, name);
+        let description = schema
+            .as_object_mut()
+            .and_then(|schema| schema.remove("description"));
+        if location == Place::Query && !required && schema["type"] == "string" {
+            // An empty text counts as none.
+            schema = schema_of([AnyOf(vec![schema, schema_of([Const("".into())])])]);
+        }
+
+        Self {
+            name,
+            r#in: location,
+            required,
+            explode: None,
+            schema,
+            description,
+        }
+    }
+}
+
 #[derive(PartialEq, Serialize)]
 #[serde(rename_all = "lowercase")]
 enum Place {
@@ -316,8 +345,11 @@ enum Place {
 }
 
 /// OpenAPI can state a rule between query parameters only if they are the members of one object.
-fn joined<'e>(parameters: impl Iterator<Item = Parameter<'e>>, owner: &str) -> Parameter<'e> {
-    let members = parameters.map(|one| (one.name, one.schema)).collect();
+fn joined<'e>(parameters: Vec<Parameter<'e>>, owner: &str) -> Parameter<'e> {
+    let members = parameters
+        .into_iter()
+        .map(|parameter| (parameter.name, parameter.schema))
+        .collect();
     let mut schema = schema_of([
         Type("object"),
         Properties(members),

@@ -4,6 +4,7 @@
 //! `message` and `try` are always English. With `id` and `facts`, a program can format the same two
 //! lines in another language from the catalogue.
 
+use allod_api::OrText;
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_messages::failure::error_json;
 use allod_protocol::model::{time::Timestamp, value::Moment};
@@ -57,6 +58,12 @@ pub fn read_time(text: &str) -> Result<Timestamp, Failure> {
 }
 
 /// Reads a time that a request may leave out.
-pub fn read_optional_time(text: &Option<String>) -> Result<Option<Timestamp>, Failure> {
-    text.as_deref().map(read_time).transpose()
+pub fn read_optional_time(
+    member: &Option<OrText<Timestamp>>,
+) -> Result<Option<Timestamp>, Failure> {
+    match member {
+        None => Ok(None),
+        Some(OrText::Value(time)) => Ok(Some(*time)),
+        Some(OrText::Text(text)) => read_time(text).map(Some),
+    }
 }

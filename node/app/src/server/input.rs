@@ -10,7 +10,7 @@ use std::{
     sync::{Arc, Mutex},
 };
 
-use allod_api::Operation;
+use allod_api::{Operation, OrText, Word};
 use allod_core::{
     failure::{Failure, NodeRefusal},
     limits::{PAGE_DEFAULT, PAGE_MAX},
@@ -66,7 +66,9 @@ impl<S: Sync> FromRequestParts<S> for Whole {
 pub(super) fn operation<O: Operation>(request: &mut Parts, entry: &Entry) -> Result<O, Failure> {
     let (parts, fields) = encoded(request, entry)?;
     let mut operation: O = serde_json::from_slice(fields.as_ref()).map_err(bad_body)?;
-    put_parts(operation.parts_mut(), parts);
+    for (field, part) in operation.parts_mut().into_iter().zip(parts) {
+        *field = part;
+    }
     Ok(operation)
 }
 
@@ -76,13 +78,6 @@ fn bad_body(error: serde_json::Error) -> Failure {
         why: error.to_string(),
     }
     .into()
-}
-
-fn put_parts(fields: Vec<&mut String>, parts: Vec<String>) {
-    fields
-        .into_iter()
-        .zip(parts)
-        .for_each(|(field, part)| *field = part);
 }
 
 /// Reads an operation for a layer in front of its handler.
@@ -143,42 +138,33 @@ fn encoded(request: &mut Parts, entry: &Entry) -> Result<(Vec<String>, Whole), F
     let segments = segments.ok_or_else(|| NodeRefusal::NoRoute {
         path: shown(&request.uri),
     })?;
-    let query = Parameters::of(&request.uri)?;
-    let part = |name: &&str| match segments.iter().find(|(segment, _)| segment == name) {
-        Some((_, text)) => Ok(text.to_owned()),
-        None => query.required(name),
-    };
 
-    let parts = entry
-        .route
-        .parts
-        .iter()
-        .map(part)
-        .collect::<Result<_, _>>()?;
-    match request
-        .extensions
-        .remove::<Whole>()
-        .filter(|body| entry.has_body && !body.0.trim_ascii().is_empty())
-    {
-        Some(body) if body.0.trim_ascii().starts_with(b"{") => Ok((parts, body)),
-        // Serde would also read a struct from an array.
-        Some(_) => Err(NodeRefusal::BadBody {
-            why: "expected an object".to_owned(),
-        }
-        .into()),
-        None => {
-            let mut fields = Map::new();
-            for field in &entry.query {
-                fields.extend(query.field(field)?.map(|value| (field.name.clone(), value)));
-            }
-            Ok((
-                parts,
-                Whole(Arc::new(
-                    Value::Object(fields).to_string().into_bytes().into(),
-                )),
-            ))
+    let query = Parameters::of(&request.uri)?;
+    let mut parts = Vec::new();
+    for name in entry.route.parts {
+        match segments.iter().find(|(segment, _)| segment == name) {
+            Some((_, text)) => parts.push(text.to_owned()),
+            None => parts.push(query.required(name)?),
         }
     }
+
+    let body = request.extensions.remove::<Whole>();
+    let fields = match body {
+        Some(body) if entry.has_body && !body.0.trim_ascii().is_empty() => require_object(body)?,
+        _ => query.to_json_body(&entry.query)?,
+    };
+    Ok((parts, fields))
+}
+
+/// Refuses a body that is not a JSON object, since Serde would also read a struct from an array.
+fn require_object(body: Whole) -> Result<Whole, Failure> {
+    if !body.0.trim_ascii().starts_with(b"{") {
+        return Err(NodeRefusal::BadBody {
+            why: "expected an object".to_owned(),
+        }
+        .into());
+    }
+    Ok(body)
 }
 
 /// The page of a listing that a request names.
@@ -207,31 +193,41 @@ impl<S: Sync> FromRequestParts<S> for Parameters {
 }
 
 impl Parameters {
+    /// Parses the query of a URI.
     pub fn of(uri: &Uri) -> Result<Self, Failure> {
-        Ok(Self(
-            Query::try_from_uri(uri)
-                .map_err(|error| bad_parameter("?", &error.body_text()))?
-                .0,
-        ))
+        match Query::try_from_uri(uri) {
+            Ok(Query(pairs)) => Ok(Self(pairs)),
+            Err(error) => Err(bad_parameter("?", &error.body_text())),
+        }
+    }
+
+    /// These fields of an operation as a JSON object, so that a query is parsed like a body.
+    fn to_json_body(&self, fields: &[QueryField]) -> Result<Whole, Failure> {
+        let mut object = Map::new();
+        for field in fields {
+            if let Some(value) = self.field(field)? {
+                object.insert(field.name.clone(), value);
+            }
+        }
+        let json = Value::Object(object).to_string();
+        Ok(Whole(Arc::new(json.into_bytes().into())))
     }
 
     /// One field of an operation, as the JSON value that its schema asks for.
-    fn field(
-        &self,
-        QueryField {
+    fn field(&self, field: &QueryField) -> Result<Option<Value>, Failure> {
+        let QueryField {
             name,
             schema,
             is_required,
-        }: &QueryField,
-    ) -> Result<Option<Value>, Failure> {
-        let number = match name.as_str() {
+        } = field;
+        let expected_number = match name.as_str() {
             "after" => "a cursor",
             "wait" => "a number of seconds",
             _ => "a number",
         };
         let value = match schema["type"].as_str() {
             Some("boolean") => self.read(name, "true or false")?.map(Value::Bool),
-            Some("integer") => self.read::<u64>(name, number)?.map(Value::from),
+            Some("integer") => self.read::<u64>(name, expected_number)?.map(Value::from),
             Some("array") => Some(self.all(name).into()),
             _ => self.one(name)?.map(Value::String),
         };
@@ -239,7 +235,7 @@ impl Parameters {
         match (value, schema["enum"].as_array()) {
             (None, _) if *is_required => Err(bad_parameter(name, "is missing")),
             (Some(word), Some(words)) if !words.contains(&word) => {
-                let words = Vec::from_iter(words.iter().filter_map(Value::as_str));
+                let words: Vec<_> = words.iter().filter_map(Value::as_str).collect();
                 Err(bad_parameter(
                     name,
                     &format!("is not {}", words.join(" or ")),
@@ -253,8 +249,8 @@ impl Parameters {
     pub fn all(&self, name: &str) -> Vec<String> {
         self.0
             .iter()
-            .filter(|pair| pair.0 == name)
-            .map(|pair| pair.1.clone())
+            .filter(|(key, _)| key == name)
+            .map(|(_, value)| value.clone())
             .collect()
     }
 
@@ -288,6 +284,7 @@ impl Parameters {
     }
 }
 
+/// The refusal of one parameter or member. `why` continues a sentence that begins with its name.
 pub fn bad_parameter(name: &str, why: &str) -> Failure {
     NodeRefusal::BadParameter {
         name: name.chars().take(64).collect(),
@@ -301,10 +298,12 @@ fn parsed<T: FromStr<Err = PathError>>(text: &str) -> Result<T, Failure> {
         .map_err(|error| Refusal::bad_path(text, &error).into())
 }
 
+/// Parses the path of a record or of a field.
 pub fn path(text: &str) -> Result<Path, Failure> {
     parsed(text)
 }
 
+/// Parses the path of a field, and refuses that of a record.
 pub fn field_path(text: &str) -> Result<FieldPath, Failure> {
     match path(text)? {
         Path::Field(path) => Ok(path),
@@ -323,6 +322,7 @@ pub fn selectors(texts: &[String]) -> Result<Vec<Selector>, Failure> {
     texts.iter().map(|text| parsed(text)).collect()
 }
 
+/// Parses a purpose. The refusal of an unknown one suggests the nearest.
 pub fn read_purpose(word: &str) -> Result<Purpose, Failure> {
     Purpose::parse(word).map_err(|nearest| {
         Refusal::UnknownPurpose {
@@ -333,13 +333,26 @@ pub fn read_purpose(word: &str) -> Result<Purpose, Failure> {
     })
 }
 
-pub fn read_mode(word: &str) -> Result<Mode, Failure> {
-    Mode::parse(word).ok_or_else(|| bad_parameter("mode", "is not follow, once, reference or give"))
+/// The purpose that a request names, or the refusal of [`read_purpose`].
+pub fn require_purpose(member: &OrText<Purpose>) -> Result<Purpose, Failure> {
+    match member {
+        OrText::Value(purpose) => Ok(purpose.clone()),
+        OrText::Text(text) => read_purpose(text),
+    }
+}
+
+/// The mode that a request names. An unknown word is refused.
+pub fn read_mode(word: &Word<Mode>) -> Result<Mode, Failure> {
+    word.known()
+        .ok_or_else(|| bad_parameter("mode", "is not follow, once, reference or give"))
 }
 
 /// Reads the mode for these selectors. For computed answers alone it is `once`, and no other can be
 /// named.
-pub fn read_mode_for(word: Option<&str>, selectors: [&[Selector]; 2]) -> Result<Mode, Failure> {
+pub fn read_mode_for(
+    word: Option<&Word<Mode>>,
+    selectors: [&[Selector]; 2],
+) -> Result<Mode, Failure> {
     let usual = Mode::usual_for(selectors.into_iter().flatten());
     match word.map_or(Ok(usual), read_mode)? {
         mode if usual == Mode::Once && mode != usual => Err(Refusal::AnswersOnce {}.into()),

@@ -43,9 +43,9 @@ pub fn schema_of(keywords: impl IntoIterator<Item = Keyword>) -> Value {
 pub fn extend(schema: &mut Value, keywords: impl IntoIterator<Item = Keyword>) {
     for keyword in keywords {
         if let Value::Object(member) = json!(keyword) {
-            member
-                .into_iter()
-                .for_each(|(name, value)| schema[name] = value);
+            for (name, value) in member {
+                schema[name] = value;
+            }
         }
     }
 }

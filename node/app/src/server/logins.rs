@@ -1,4 +1,4 @@
-//! The one way by which a request of an employee's login reaches its handler.
+//! The one path by which a request of an employee's login reaches its handler.
 //!
 //! The engine checks each command of a login. This covers what it can't see: what a text says, what
 //! is shown from the search index, a setting that it does not store, and an attempt that it
@@ -48,10 +48,7 @@ pub(super) async fn serve(
     };
 
     let was_refused = matches!(&outcome, Err(ApiError(failure)) if failure.code == Code::Forbidden);
-    let has_changed = outcome.is_ok()
-        && CHANGE_SETTINGS
-            .iter()
-            .any(|changes| changes.is(route.method, route.path));
+    let has_changed = outcome.is_ok() && is_among(&CHANGE_SETTINGS, route);
     if was_refused || has_changed {
         api.run(audit::Attempted {
             operation: operation.to_owned(),
@@ -65,10 +62,7 @@ pub(super) async fn serve(
 /// Audits a request that shows records, and refuses one that names a bank account which the login
 /// may not name.
 async fn admit(api: &Api, route: Route, request: &Parts) -> Reply<()> {
-    if SHOW_RECORDS
-        .iter()
-        .any(|shows| shows.is(route.method, route.path))
-    {
+    if is_among(&SHOW_RECORDS, route) {
         api.run(audit::Viewed(vec![None])).await?;
     }
 
@@ -80,11 +74,18 @@ async fn admit(api: &Api, route: Route, request: &Parts) -> Reply<()> {
     let Some(Ok(body)) = body.map(|body| serde_json::from_slice::<Value>(body.as_ref())) else {
         return Ok(());
     };
+
     let accounts = accounts_in(&body);
     if !accounts.is_empty() {
         api.run(NameAccounts(accounts)).await?;
     }
     Ok(())
+}
+
+fn is_among(routes: &[Route], route: Route) -> bool {
+    routes
+        .iter()
+        .any(|listed| listed.is(route.method, route.path))
 }
 
 /// The IBANs in all texts of a request, such as an invoice's account, its note, or a message.

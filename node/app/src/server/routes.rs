@@ -31,7 +31,8 @@ pub type Reply<T> = Result<T, Failure>;
 #[macro_export]
 macro_rules! routes {
     ($tag:literal, [$($name:path $(= $command:expr)?),+ $(,)?]) => {
-        $crate::server::Routes::default()$(.with($tag, stringify!($name), $crate::routes!($name $(= $command)?)))+
+        $crate::server::Routes::default()
+            $(.with($tag, stringify!($name), $crate::routes!($name $(= $command)?)))+
     };
     ($handler:path) => { $handler };
     ($name:path = $command:expr) => { $crate::server::forward($command) };
@@ -54,6 +55,7 @@ pub struct Routes {
 }
 
 impl Routes {
+    /// Adds the route of the operation that `handler` takes. `name` becomes its `operationId`.
     #[must_use]
     pub fn with<O: Operation, X>(
         self,
@@ -109,14 +111,18 @@ pub(super) type Erased = Arc<
     dyn Fn(Api, Parts, Arc<Entry>) -> BoxFuture<'static, Result<Response, ApiError>> + Send + Sync,
 >;
 
+/// A function that answers the operation `O`.
 #[diagnostic::on_unimplemented(
     message = "this function is not a handler",
-    note = "write `async fn(Api, Operation) -> Reply<Answer>`, with the answer that `operations!` declares"
+    note = "write `async fn(Api, Operation) -> Reply<Answer>`, \
+        with the answer that `operations!` declares"
 )]
 pub trait Handler<O, Extractors> {
+    /// Boxes the function, together with the parsing of its request.
     fn erase(self) -> Erased;
 }
 
+/// Implements [`Handler`] for functions that take these extractors before their operation.
 macro_rules! handler {
     ($($extracted:ident: $extractor:ident),*) => {
         impl<F, R, A, O: Operation, $($extractor),*> Handler<O, ($($extractor,)*)> for F
@@ -129,10 +135,13 @@ macro_rules! handler {
             fn erase(self) -> Erased {
                 Arc::new(move |api, mut parts, entry| {
                     Box::pin(async move {
-                        $(let $extracted = match $extractor::from_request_parts(&mut parts, &api).await {
-                            Ok(extracted) => extracted,
-                            Err(rejection) => return Ok(rejection.into_response()),
-                        };)*
+                        $(
+                            let extracted = $extractor::from_request_parts(&mut parts, &api);
+                            let $extracted = match extracted.await {
+                                Ok(extracted) => extracted,
+                                Err(rejection) => return Ok(rejection.into_response()),
+                            };
+                        )*
                         let operation = input::operation(&mut parts, &entry)?;
                         drop(parts);
                         Ok(self(api, $($extracted,)* operation).await?.respond())

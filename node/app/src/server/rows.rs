@@ -1,4 +1,4 @@
-//! Sealed rows in which a feature keeps its own state.
+//! Sealed rows in which a feature stores its own state.
 //!
 //! They are not records, so they are never searched, exported or imported.
 
@@ -19,6 +19,7 @@ use super::Api;
 
 type Work<T> = Box<dyn FnOnce(&mut Tx<'_>) -> StepResult<T> + Send + Sync>;
 
+/// A task of the engine that runs a closure.
 #[derive(Debug)]
 struct Step<T>(Opaque<Work<T>>);
 
@@ -35,7 +36,8 @@ impl<T: Output> Task for Step<T> {
     type Output = T;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<T> {
-        self.0.0(tx)
+        let Self(Opaque(work)) = self;
+        work(tx)
     }
 }
 
@@ -44,7 +46,17 @@ pub trait Row: Coded + Default + Clone + PartialEq + Send + Sync + 'static {
     const NAME: &'static str;
 }
 
+/// What becomes of the bytes of a row's former value.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum OldBytes {
+    /// They may stay in the store's files.
+    Leave,
+    /// The row's bucket is sealed again, so that they can't be read.
+    Shred,
+}
+
 impl Api {
+    /// Loads a row, or its default if it was never written.
     pub async fn row<R: Row>(&self) -> Result<R, Failure> {
         self.change_row(|_| {}).await
     }
@@ -54,7 +66,7 @@ impl Api {
         &self,
         change: impl FnOnce(&mut R) + Send + Sync + 'static,
     ) -> Result<R, Failure> {
-        self.write_row(change, false).await
+        self.write_row(change, OldBytes::Leave).await
     }
 
     /// Changes a row to remove something private, which then goes from the store's old bytes too.
@@ -62,13 +74,13 @@ impl Api {
         &self,
         change: impl FnOnce(&mut R) + Send + Sync + 'static,
     ) -> Result<(), Failure> {
-        self.write_row(change, true).await.map(drop)
+        self.write_row(change, OldBytes::Shred).await.map(drop)
     }
 
     async fn write_row<R: Row>(
         &self,
         change: impl FnOnce(&mut R) + Send + Sync + 'static,
-        shreds: bool,
+        old_bytes: OldBytes,
     ) -> Result<R, Failure> {
         self.step(move |tx| {
             let key = Key::meta(R::NAME);
@@ -77,7 +89,7 @@ impl Api {
             change(&mut row);
             if row != before {
                 tx.put(&key, &row);
-                if shreds {
+                if old_bytes == OldBytes::Shred {
                     Job::reseal(tx, key.bucket())?;
                 }
             }
@@ -91,9 +103,8 @@ impl Api {
         &self,
         work: impl FnOnce(&mut Tx<'_>) -> StepResult<T> + Send + Sync + 'static,
     ) -> Result<T, Failure> {
-        let (Opaque(output), _) = self
-            .run(Step(Opaque(Box::new(|tx| work(tx).map(Opaque)))))
-            .await?;
+        let task = Step(Opaque(Box::new(|tx| work(tx).map(Opaque))));
+        let Opaque(output) = self.output(task).await?;
         Ok(output)
     }
 }

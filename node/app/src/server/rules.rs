@@ -32,26 +32,31 @@ const LABEL_END: &str = "([A-Za-z0-9-]{0,61}[A-Za-z0-9])?";
 const IN_EMAIL: &str = r"[\p{L}\p{N}._+'&=-]";
 /// Matches an invalid petname, which has a space at either end, looks like an id or an option, or
 /// has an invisible character.
-const NO_PETNAME: &str = r"^[\s-]|\s$|^[acgiklnoprstv]-.|^(every|no)body$|[\xad\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff]";
+const NO_PETNAME: &str = concat!(
+    r"^[\s-]|\s$|^[acgiklnoprstv]-.|^(every|no)body$|",
+    r"[\xad\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff]"
+);
 
+/// The keywords of a string that matches this pattern as a whole.
 fn text(pattern: &str) -> Vec<Keyword> {
     vec![Pattern(format!("^({pattern})$"))]
 }
 
-fn list(least: usize, mut item: Vec<Keyword>) -> Vec<Keyword> {
+/// The keywords of a list of strings, each of which has the keywords `item`.
+fn list(min_items: usize, mut item: Vec<Keyword>) -> Vec<Keyword> {
     item.push(Type("string"));
-    vec![MinItems(least), Items(schema_of(item))]
+    vec![MinItems(min_items), Items(schema_of(item))]
 }
 
 fn word_of(words: impl IntoIterator<Item = &'static str>) -> Vec<Keyword> {
-    vec![Enum(Vec::from_iter(words))]
+    vec![Enum(words.into_iter().collect())]
 }
 
 fn not(keyword: Keyword) -> Keyword {
     Not(schema_of([keyword]))
 }
 
-/// The rule for a field of the operation or schema `owner`.
+/// The constraints on the field `name` of the operation or schema `owner`.
 fn rule(owner: &str, name: &str) -> Vec<Keyword> {
     let owner = if matches!(owner, "PlannedAskJson" | "AskEverybody") {
         "SendAsk"
@@ -60,7 +65,8 @@ fn rule(owner: &str, name: &str) -> Vec<Keyword> {
     };
     let path = format!("{NAME}/{ID}(/{NAME})?");
     let selector = format!(r"{NAME}/(\*|{ID})/{NAME}");
-    let words = vec![Pattern(r"[\p{L}\p{N}]".into()), MaxLength(200)];
+    let short_name = vec![Pattern(r"[\p{L}\p{N}]".into()), MaxLength(200)];
+
     match (owner, name) {
         ("Search" | "ReadLatest" | "ListOfKind" | "RunQuery", "limit")
         | ("Search" | "ListChanges" | "ListPayments", "after")
@@ -88,7 +94,9 @@ fn rule(owner: &str, name: &str) -> Vec<Keyword> {
         (_, "purposes") => list(0, rule(owner, "purpose")),
         (_, "for") => word_of(Purpose::all().chain(sets::CLASSES).chain([sets::ALL])),
         (_, "format") => word_of(import::Format::WORDS.iter().copied()),
-        ("SetItemJson", "type") => word_of(value::Type::iter().map(|each| each.as_str())),
+        ("SetItemJson", "type") => {
+            word_of(value::Type::iter().map(|value_type| value_type.as_str()))
+        }
         ("AddLetterStep", "what") => vec![not(Enum(vec!["request", "escalation", "bounced"]))],
 
         ("Lend" | "PreviewGrant" | "SendAsk", "selectors" | "optional") => {
@@ -130,8 +138,8 @@ fn rule(owner: &str, name: &str) -> Vec<Keyword> {
         ("SetItemJson", "bytes") => vec![Format("byte")],
         ("AddTerms", "name") => vec![Pattern(format!("^{ID}$")), not(Pattern("^[tsa]-".into()))],
         (_, "clauses") => list(1, vec![MinLength(1)]),
-        ("AddCompany", "name") => words,
-        ("NoteCompany", "what") => list(0, words),
+        ("AddCompany", "name") => short_name,
+        ("NoteCompany", "what") => list(0, short_name),
         (_, "email") => text(&format!(
             r"[\s\x00-\x1f\x7f-\x9f]*|{IN_EMAIL}+@{IN_EMAIL}*\.{IN_EMAIL}*"
         )),
@@ -159,67 +167,100 @@ fn rule(owner: &str, name: &str) -> Vec<Keyword> {
 
 /// Adds the rules that concern several members or parameters together.
 pub(super) fn combine(request: &mut Value, owner: &str) {
-    let member = |name, rule| Properties(Value::from_iter([(name, schema_of(rule))]));
-    let with = |name, rule| schema_of([Required(vec![name]), member(name, rule)]);
-    let has = |name| with(name, vec![not(Type("null"))]);
-    let is = |name, word| with(name, vec![Const(word)]);
-    let filled = |name| with(name, vec![MinItems(1), MinLength(1)]);
     let rules = match owner {
-        "Unlock" => vec![not(AllOf(vec![has("passphrase"), has("phrase")]))],
-        "ChangePassphrase" => vec![not(AllOf(vec![has("old"), has("phrase")]))],
+        "Unlock" => vec![not(AllOf(vec![present("passphrase"), present("phrase")]))],
+        "ChangePassphrase" => vec![not(AllOf(vec![present("old"), present("phrase")]))],
         "SendAsk" | "PlannedAskJson" | "AskEverybody" => {
-            vec![AnyOf(vec![filled("selectors"), filled("optional")])]
+            vec![AnyOf(vec![not_empty("selectors"), not_empty("optional")])]
         }
-        "ShowAccess" => vec![OneOf(vec![filled("path"), filled("peer")])],
+        "ShowAccess" => vec![OneOf(vec![not_empty("path"), not_empty("peer")])],
         "Sender" => vec![Required(vec!["sender"])],
         "AddLetterStep" => vec![Required(vec!["what"])],
+        // Either both hold, or neither does.
         "AnswerProposal" => vec![not(OneOf(vec![
-            is("answer", "counter".into()),
-            has("terms"),
+            equals("answer", "counter"),
+            present("terms"),
         ]))],
-        "AnswerRight" => {
-            let keeps = schema_of([AnyOf(vec![filled("keep"), has("until")])]);
-            vec![
-                not(AllOf(vec![is("by_hand", true.into()), keeps])),
-                AnyOf(vec![
-                    is("outcome", "done".into()),
-                    filled("ground"),
-                    filled("text"),
-                ]),
-            ]
-        }
-        "AddRule" => {
-            let refuses =
-                |name| schema_of([AllOf(vec![is("action", "refuse".into()), filled(name)])]);
-            vec![AnyOf(vec![
-                has("who"),
-                refuses("purposes"),
-                refuses("what"),
-            ])]
-        }
+        "AnswerRight" => answer_right_constraints(),
+        "AddRule" => add_rule_constraints(),
         "SetItemJson" => {
             request["properties"]["text"] = schema_of([Description("Another name for `value`.")]);
-            let contents = vec![has("value"), has("text"), has("bytes")];
-            let writes = schema_of([
-                OneOf(contents.clone()),
-                member("path", rule("ReadHistory", "path")),
-            ]);
-            let more = AnyOf(vec![
-                schema_of([AnyOf(contents)]),
-                has("type"),
-                has("concluded"),
-            ]);
-            let only_about = schema_of([AllOf(vec![has("about")]), not(more)]);
-            vec![
-                not(Required(vec!["value", "text"])),
-                AnyOf(vec![writes, only_about]),
-            ]
+            set_item_constraints()
         }
         _ => return,
     };
     extend(request, rules);
 }
 
+/// An answer by hand retains nothing, and any outcome but `done` needs a ground or a text.
+fn answer_right_constraints() -> Vec<Keyword> {
+    let retains = schema_of([AnyOf(vec![not_empty("keep"), present("until")])]);
+    vec![
+        not(AllOf(vec![equals("by_hand", true), retains])),
+        AnyOf(vec![
+            equals("outcome", "done"),
+            not_empty("ground"),
+            not_empty("text"),
+        ]),
+    ]
+}
+
+/// A rule names a peer, unless it refuses by purpose or by what is asked for.
+fn add_rule_constraints() -> Vec<Keyword> {
+    let refuses_by = |name| schema_of([AllOf(vec![equals("action", "refuse"), not_empty(name)])]);
+    vec![AnyOf(vec![
+        present("who"),
+        refuses_by("purposes"),
+        refuses_by("what"),
+    ])]
+}
+
+/// An item writes one value to a field, or only says whom a record is about.
+fn set_item_constraints() -> Vec<Keyword> {
+    let contents = vec![present("value"), present("text"), present("bytes")];
+    let writes_value = schema_of([
+        OneOf(contents.clone()),
+        property("path", rule("ReadHistory", "path")),
+    ]);
+
+    let has_more = AnyOf(vec![
+        schema_of([AnyOf(contents)]),
+        present("type"),
+        present("concluded"),
+    ]);
+    let only_about = schema_of([AllOf(vec![present("about")]), not(has_more)]);
+    vec![
+        not(Required(vec!["value", "text"])),
+        AnyOf(vec![writes_value, only_about]),
+    ]
+}
+
+/// Constrains one member of an object, if it is there.
+fn property(name: &'static str, keywords: Vec<Keyword>) -> Keyword {
+    Properties(Value::from_iter([(name, schema_of(keywords))]))
+}
+
+/// The schema of an object that has this member, with these keywords.
+fn with_property(name: &'static str, keywords: Vec<Keyword>) -> Value {
+    schema_of([Required(vec![name]), property(name, keywords)])
+}
+
+/// The schema of an object whose member `name` is there, and is not `null`.
+fn present(name: &'static str) -> Value {
+    with_property(name, vec![not(Type("null"))])
+}
+
+/// The schema of an object whose member `name` has this value.
+fn equals(name: &'static str, value: impl Into<Value>) -> Value {
+    with_property(name, vec![Const(value.into())])
+}
+
+/// The schema of an object whose member `name` is a list or a string that is not empty.
+fn not_empty(name: &'static str) -> Value {
+    with_property(name, vec![MinItems(1), MinLength(1)])
+}
+
+/// Adds the constraints on the field `name` of `owner` to its schema.
 pub(super) fn constrain(schema: &mut Value, owner: &str, name: &str) {
     extend(schema, rule(owner, name));
     // An empty default would break the rule.

@@ -11,6 +11,7 @@ use allod_protocol::{
         terms::{DomainSignature, receipt, receipt::Receipt},
     },
     step::command::Mode,
+    wire::extras,
 };
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -42,6 +43,27 @@ struct Signature {
     key: String,
     message: String,
     signature: String,
+}
+
+impl Signature {
+    /// `signed` are the bytes that were signed under the label `context`.
+    fn new(
+        by: &'static str,
+        about: &str,
+        key: &[u8],
+        context: &str,
+        signed: &[u8],
+        signature: &[u8],
+    ) -> Self {
+        let prefix = format!("{:02x}{}", context.len(), hex(context.as_bytes()));
+        Self {
+            by,
+            about: about.to_owned(),
+            key: hex(key),
+            message: prefix + &hex(signed),
+            signature: hex(signature),
+        }
+    }
 }
 
 #[derive(Serialize)]
@@ -78,83 +100,76 @@ fn context() -> Value {
     context
 }
 
+/// A message in English and in French, as JSON-LD's strings with a language.
 fn in_both(id: &str, facts: &Facts) -> [Value; 2] {
-    [Lang::English, Lang::French]
-        .map(|lang| json!({ "@language": lang.as_str(), "@value": Messages::of(lang).text(msg!(id, ..facts)) }))
+    [Lang::English, Lang::French].map(|lang| {
+        let text = Messages::of(lang).text(msg!(id, ..facts));
+        json!({ "@language": lang.as_str(), "@value": text })
+    })
 }
 
-/// Every signature with the exact bytes that it covers, so that any Ed25519 program can check it.
-fn signatures(
-    Receipt {
-        loan,
-        recipients,
-        parties,
-        negotiation,
-        signatures,
-        ..
-    }: &Receipt,
-) -> Vec<Signature> {
-    let mut all = Vec::new();
-    let mut add = |by, about: &str, key: &[u8], domain: &str, bytes: &[u8], signature: &[u8]| {
-        let message = format!(
-            "{:02x}{}{}",
-            domain.len(),
-            hex(domain.as_bytes()),
-            hex(bytes)
-        );
-        all.push(Signature {
-            by,
-            about: about.to_owned(),
-            key: hex(key),
-            message,
-            signature: hex(signature),
-        });
-    };
-    let sides = ["person", "company"];
-    let steps = negotiation
-        .iter()
-        .flat_map(|one| one.steps.iter().zip(one.statements(parties)));
+/// The two sides, in the order in which they sign.
+const SIDES: [&str; 2] = ["person", "company"];
 
+/// Every signature with the exact bytes that it covers, so that any Ed25519 program can check it.
+fn signatures(receipt: &Receipt) -> Vec<Signature> {
+    let mut signatures = negotiation_signatures(receipt);
+
+    let statement = receipt::statement(&receipt.loan, &receipt.recipients);
+    for (side, signature) in receipt.signatures.iter().enumerate() {
+        if let Some(signature) = signature {
+            signatures.push(Signature::new(
+                SIDES[side],
+                "loan",
+                &receipt.parties.signer(side).key,
+                receipt::SIGNED_AS,
+                statement.as_bytes(),
+                signature,
+            ));
+        }
+    }
+    signatures
+}
+
+/// The signature of each step towards the agreement, and those of the company's domain.
+fn negotiation_signatures(receipt: &Receipt) -> Vec<Signature> {
+    let Some(negotiation) = &receipt.negotiation else {
+        return Vec::new();
+    };
+    let parties = &receipt.parties;
+
+    let mut signatures = Vec::new();
+    let steps = negotiation
+        .steps
+        .iter()
+        .zip(negotiation.statements(parties));
     for (round, (step, statement)) in steps.enumerate() {
-        let about = format!("{:?}", step.verb).to_lowercase();
-        add(
-            sides[round % 2],
-            &about,
+        let verb = format!("{:?}", step.verb).to_lowercase();
+        signatures.push(Signature::new(
+            SIDES[round % 2],
+            &verb,
             &parties.signer(round).key,
             terms::SIGNED_AS,
             &statement,
             &step.signature,
-        );
+        ));
 
-        if let Some(by) = &step.domain {
-            let vouched = DomainSignature::statement(&by.domain, parties, &statement);
-            add(
+        if let Some(by_domain) = &step.domain {
+            let vouched = DomainSignature::statement(&by_domain.domain, parties, &statement);
+            signatures.push(Signature::new(
                 "domain",
-                &about,
-                &by.key,
+                &verb,
+                &by_domain.key,
                 DomainSignature::SIGNED_AS,
                 &vouched,
-                &by.signature,
-            );
+                &by_domain.signature,
+            ));
         }
     }
-
-    let statement = receipt::statement(loan, recipients);
-    for (side, signature) in signatures.iter().enumerate() {
-        if let Some(signature) = signature {
-            add(
-                sides[side],
-                "loan",
-                &parties.signer(side).key,
-                receipt::SIGNED_AS,
-                statement.as_bytes(),
-                signature,
-            );
-        }
-    }
-    all
+    signatures
 }
 
+/// The agreement under which the grant was made, with its clauses.
 fn agreement(receipt: &Receipt) -> Value {
     let hash = hex(&receipt.loan.agreement);
     let mut agreement = json!({
@@ -163,145 +178,188 @@ fn agreement(receipt: &Receipt) -> Value {
         "hash": hash,
         "dct:language": ["en", "fr"],
     });
-    let clauses = if let Some(text) = receipt.negotiation.as_ref().map(terms::Negotiation::text) {
+
+    if let Some(negotiation) = &receipt.negotiation {
+        let text = negotiation.text();
         agreement["salt"] = hex(&text.salt).into();
         agreement["textHash"] = hex(&terms::text_hash(text)).into();
-        Vec::from_iter(text.clauses.iter().map(|clause| {
-            Clause {
-                machine: Some(&clause.machine),
-                sentences: clause
-                    .sentences
-                    .iter()
-                    .map(|(language, text)| Sentence { language, text })
-                    .collect(),
-            }
-        }))
+        let clauses: Vec<Clause> = text.clauses.iter().map(signed_clause).collect();
+        agreement["clauses"] = json!(clauses);
     } else {
         let [english, french] = texts(&receipt.loan.agreement).unwrap_or_default();
-        Vec::from_iter(english.lines().zip(french.lines()).map(|(en, fr)| Clause {
-            machine: None,
-            sentences: vec![
-                Sentence {
-                    language: "en",
-                    text: en,
-                },
-                Sentence {
-                    language: "fr",
-                    text: fr,
-                },
-            ],
-        }))
-    };
-    agreement["clauses"] = json!(clauses);
+        let lines = english.lines().zip(french.lines());
+        let clauses: Vec<Clause> = lines
+            .map(|(english, french)| built_in_clause(english, french))
+            .collect();
+        agreement["clauses"] = json!(clauses);
+    }
     agreement
+}
+
+fn signed_clause(clause: &extras::Clause) -> Clause<'_> {
+    let sentences = clause.sentences.iter();
+    Clause {
+        machine: Some(&clause.machine),
+        sentences: sentences
+            .map(|(language, text)| Sentence { language, text })
+            .collect(),
+    }
+}
+
+fn built_in_clause<'r>(english: &'r str, french: &'r str) -> Clause<'r> {
+    Clause {
+        machine: None,
+        sentences: vec![
+            Sentence {
+                language: "en",
+                text: english,
+            },
+            Sentence {
+                language: "fr",
+                text: french,
+            },
+        ],
+    }
 }
 
 /// The receipt as JSON-LD.
 pub fn linked_data(receipt: &Receipt) -> Value {
-    let Receipt {
-        loan,
-        recipients,
-        parties,
-        holder,
-        negotiation,
-        ..
-    } = receipt;
-    let domain = negotiation.as_ref().and_then(|one| one.domain());
-    let facts = facts!(domain = domain.map_or("", |by| &by.domain));
-    let [person, company] =
-        [parties.person, parties.company].map(|party| format!("urn:allod:key:{}", hex(&party.key)));
-    let moment = |at| json!({ "@type": "xsd:dateTime", "@value": known_time(at) });
-    let described =
-        |class: &str, id| json!({ "@type": class, "dct:description": in_both(id, &facts) });
-
-    let notes = [
-        (negotiation.is_none(), "receipt-unsigned"),
-        (
-            negotiation.is_some() && receipt.signatures.contains(&None),
-            "receipt-half-signed",
-        ),
-        (
-            negotiation.is_some() && !recipients.is_empty(),
-            "receipt-exception",
-        ),
-        (domain.is_some(), "receipt-domain"),
-        (domain.is_none(), "receipt-nobody"),
-        (true, "receipt-limits"),
-        (negotiation.is_some(), "receipt-how"),
-    ];
-
-    let notes = notes
+    let parties = &receipt.parties;
+    let grant_id = receipt.loan.grant.long();
+    let domain = proven_domain(receipt);
+    let facts = facts!(domain = domain.unwrap_or_default());
+    let notes: Value = note_ids(receipt)
         .into_iter()
-        .filter(|note| note.0)
-        .flat_map(|(_, id)| in_both(id, &facts));
-    let data = |selectors: &[Selector]| -> Value {
-        selectors
-            .iter()
-            .map(|one| json!({ "@type": "dpv:PersonalData", "dct:identifier": one.to_string() }))
-            .collect()
-    };
-    let others = recipients.iter().map(|one| {
-        let gets = data(&one.selectors);
-        json!({ "@type": "dpv:Recipient", "dpv:hasName": one.name, "domain": one.site, "dpv:hasPersonalData": gets })
-    });
-    let everybody: Value = std::iter::once(json!({ "@id": company }))
-        .chain(others)
+        .flat_map(|id| in_both(id, &facts))
         .collect();
+
+    let subject = json!({
+        "@id": key_urn(&parties.person.key),
+        "@type": "dpv:DataSubject",
+        "key": hex(&parties.person.key),
+    });
+    let mut controller = json!({
+        "@id": key_urn(&parties.company.key),
+        "@type": "dpv:DataController",
+        "dpv:hasName": receipt.holder,
+        "key": hex(&parties.company.key),
+    });
+    if let Some(domain) = domain {
+        controller["domain"] = domain.into();
+    }
+
     let agreement = agreement(receipt);
-    let kept = if loan.mode == Mode::Give {
+    json!({
+        "@context": context(),
+        "@id": format!("urn:allod:receipt:{grant_id}"),
+        "@type": ["dpv:ConsentReceipt", "dpv:ConsentRecord"],
+        "dct:conformsTo": { "@id": "https://w3id.org/dpv/schema/dpv-27560#receipt" },
+        "dct:identifier": grant_id,
+        "dct:description": notes,
+        "dpv:hasDataSubject": subject,
+        "dpv:hasDataController": controller,
+        "dpv:hasProcess": [process_json(receipt, &agreement["@id"], &facts)],
+        "agreement": agreement,
+        "signatures": signatures(receipt),
+    })
+}
+
+/// The company's domain, if that has signed the agreement too.
+fn proven_domain(receipt: &Receipt) -> Option<&str> {
+    let signature = receipt.negotiation.as_ref()?.domain()?;
+    Some(signature.domain.as_str())
+}
+
+/// The ids of the messages that say what this receipt proves, and what it does not.
+fn note_ids(receipt: &Receipt) -> Vec<&'static str> {
+    let is_signed = receipt.negotiation.is_some();
+    let mut ids = Vec::new();
+    if !is_signed {
+        ids.push("receipt-unsigned");
+    }
+    if is_signed && receipt.signatures.contains(&None) {
+        ids.push("receipt-half-signed");
+    }
+    if is_signed && !receipt.recipients.is_empty() {
+        ids.push("receipt-exception");
+    }
+
+    ids.push(match proven_domain(receipt) {
+        Some(_) => "receipt-domain",
+        None => "receipt-nobody",
+    });
+    ids.push("receipt-limits");
+    if is_signed {
+        ids.push("receipt-how");
+    }
+    ids
+}
+
+/// The grant as a `dpv:Process`: what is lent, to whom, why and for how long.
+fn process_json(receipt: &Receipt, agreement_id: &Value, facts: &Facts) -> Value {
+    let grant = &receipt.loan;
+    let person = key_urn(&receipt.parties.person.key);
+    let company = key_urn(&receipt.parties.company.key);
+    let date_time = |at| json!({ "@type": "xsd:dateTime", "@value": known_time(at) });
+    let described =
+        |class: &str, id| json!({ "@type": class, "dct:description": in_both(id, facts) });
+
+    let mut recipients = vec![json!({ "@id": company })];
+    for recipient in &receipt.recipients {
+        recipients.push(json!({
+            "@type": "dpv:Recipient",
+            "dpv:hasName": recipient.name,
+            "domain": recipient.site,
+            "dpv:hasPersonalData": personal_data(&recipient.selectors),
+        }));
+    }
+    let retention = if grant.mode == Mode::Give {
         "receipt-kept-for-good"
     } else {
         "receipt-kept"
     };
+    let revoke_command = format!("allod revoke {}", grant.grant.long());
 
     let mut process = json!({
         "@type": "dpv:Process",
-        "dpv:hasPurpose": [{ "@id": format!("dpv:{}", loan.purpose) }],
-        "dpv:hasPersonalData": data(&loan.selectors),
+        "dpv:hasPurpose": [{ "@id": format!("dpv:{}", grant.purpose) }],
+        "dpv:hasPersonalData": personal_data(&grant.selectors),
         "dpv:hasDataController": { "@id": company },
-        "dpv:hasRecipient": everybody,
+        "dpv:hasRecipient": recipients,
         "dpv:hasStorageCondition": [
-            described("dpv:StorageDuration", kept),
+            described("dpv:StorageDuration", retention),
             described("dpv:StorageLocation", "receipt-not-stated"),
         ],
         "dpv:hasJurisdiction": described("dpv:Location", "receipt-not-stated"),
-        "dpv:hasNotice": { "@id": agreement["@id"] },
+        "dpv:hasNotice": { "@id": agreement_id },
         "dpv:hasConsentControl": [
             { "@type": "dpv:ProvideConsent", "dpv:isExercisedAt": "allod grant" },
-            { "@type": "dpv:WithdrawConsent", "dpv:isExercisedAt": format!("allod revoke {}", loan.grant.long()) },
+            { "@type": "dpv:WithdrawConsent", "dpv:isExercisedAt": revoke_command },
         ],
         "dpv:hasConsentStatus": [{
             "@type": ["dpv:ConsentGiven", "dpv:ExpressedConsent"],
             "dpv:isIndicatedBy": { "@id": person },
-            "dpv:isIndicatedAtTime": moment(loan.not_before),
+            "dpv:isIndicatedAtTime": date_time(grant.not_before),
             "dpv:hasIndicationMethod": "Allod",
         }],
-        "mode": loan.mode.as_str(),
-        "from": moment(loan.not_before),
+        "mode": grant.mode.as_str(),
+        "from": date_time(grant.not_before),
     });
-
-    if let Some(until) = loan.not_after {
-        process["until"] = moment(until);
+    if let Some(until) = grant.not_after {
+        process["until"] = date_time(until);
     }
+    process
+}
 
-    let mut controller = json!({
-        "@id": company, "@type": "dpv:DataController", "dpv:hasName": holder, "key": hex(&parties.company.key),
-    });
-    if let Some(by) = domain {
-        controller["domain"] = by.domain.as_str().into();
-    }
+fn personal_data(selectors: &[Selector]) -> Value {
+    let to_json = |selector: &Selector| {
+        let identifier = selector.to_string();
+        json!({ "@type": "dpv:PersonalData", "dct:identifier": identifier })
+    };
+    selectors.iter().map(to_json).collect()
+}
 
-    json!({
-        "@context": context(),
-        "@id": format!("urn:allod:receipt:{}", loan.grant.long()),
-        "@type": ["dpv:ConsentReceipt", "dpv:ConsentRecord"],
-        "dct:conformsTo": { "@id": "https://w3id.org/dpv/schema/dpv-27560#receipt" },
-        "dct:identifier": loan.grant.long(),
-        "dct:description": notes.collect::<Value>(),
-        "dpv:hasDataSubject": { "@id": person, "@type": "dpv:DataSubject", "key": hex(&parties.person.key) },
-        "dpv:hasDataController": controller,
-        "dpv:hasProcess": [process],
-        "agreement": agreement,
-        "signatures": signatures(receipt),
-    })
+/// Names a party by its public key.
+fn key_urn(key: &[u8]) -> String {
+    format!("urn:allod:key:{}", hex(key))
 }

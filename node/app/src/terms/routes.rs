@@ -27,7 +27,7 @@ use crate::{
     peers::petname,
     server::{
         Api, Reply, Routes, bad_parameter,
-        input::{page, read_purpose},
+        input::{page, require_purpose},
         read_optional_time,
     },
     shards::Others,
@@ -53,6 +53,7 @@ pub fn routes() -> Routes {
     )
 }
 
+/// Runs a command about sets of terms, and returns the sets that it is about.
 async fn run(api: &Api, task: Sets) -> Reply<Items<TermsJson>> {
     let sets = api.output(task).await?.into_iter();
     Ok(sets
@@ -60,23 +61,27 @@ async fn run(api: &Api, task: Sets) -> Reply<Items<TermsJson>> {
         .collect())
 }
 
+/// Handles `GET /v1/terms`.
 async fn list_terms(api: Api, _: ListTerms) -> Reply<Items<TermsJson>> {
     run(&api, Sets::List).await
 }
 
-async fn new_terms(api: Api, new: AddTerms) -> Reply<TermsJson> {
+/// Handles `POST /v1/terms`.
+async fn new_terms(api: Api, request: AddTerms) -> Reply<TermsJson> {
     let task = Sets::New {
-        name: new.name,
-        clauses: new.clauses,
-        replace: new.replace,
+        name: request.name,
+        clauses: request.clauses,
+        replace: request.replace,
     };
     Ok(run(&api, task).await?.items.remove(0))
 }
 
+/// Handles `GET /v1/terms/{name}`.
 pub async fn show_terms(api: Api, ShowTerms { name }: ShowTerms) -> Reply<TermsJson> {
     Ok(run(&api, Sets::Show(name)).await?.items.remove(0))
 }
 
+/// Handles `POST /v1/terms/{name}/default`.
 async fn default_terms(api: Api, request: SetDefaultTerms) -> Reply<TermsJson> {
     let task = Sets::Default {
         name: request.name,
@@ -85,33 +90,31 @@ async fn default_terms(api: Api, request: SetDefaultTerms) -> Reply<TermsJson> {
     Ok(run(&api, task).await?.items.remove(0))
 }
 
+/// Handles `POST /v1/accepted-terms`.
 async fn accept_terms(api: Api, request: AcceptTerms) -> Reply<Items<TermsJson>> {
     run(&api, Sets::Accept(request.terms)).await
 }
 
 /// Reads a proposal again after a step, since the peer's answer can have come with its
 /// acknowledgement.
-async fn sent(api: &Api, (view, peers): Answer<View>) -> Reply<ProposalJson> {
-    let now = api.output(terms::Show(view.proposal.shown.long())).await?;
+async fn sent(api: &Api, (view, deliveries): Answer<View>) -> Reply<ProposalJson> {
+    let current = api.output(terms::Show(view.proposal.shown.long())).await?;
     Ok(ProposalJson {
-        told: told(peers),
-        ..now.into()
+        told: told(deliveries),
+        ..current.into()
     })
 }
 
-async fn propose_terms(api: Api, new: ProposeTerms) -> Reply<ProposalJson> {
-    let until = read_optional_time(&new.until)?;
-    let peer = petname(&api, new.who).await?;
-    sent(
-        &api,
-        api.run(terms::Propose {
-            peer,
-            terms: new.terms,
-            until,
-        })
-        .await?,
-    )
-    .await
+/// Handles `POST /v1/proposals`.
+async fn propose_terms(api: Api, request: ProposeTerms) -> Reply<ProposalJson> {
+    let until = read_optional_time(&request.until)?;
+    let peer = petname(&api, request.who).await?;
+    let propose = terms::Propose {
+        peer,
+        terms: request.terms,
+        until,
+    };
+    sent(&api, api.run(propose).await?).await
 }
 
 async fn peer(api: &Api, who: Option<String>) -> Reply<Option<String>> {
@@ -119,6 +122,7 @@ async fn peer(api: &Api, who: Option<String>) -> Reply<Option<String>> {
     Ok(Some(petname(api, name).await?))
 }
 
+/// Handles `GET /v1/proposals`.
 async fn list_proposals(
     api: Api,
     others: Others,
@@ -141,17 +145,16 @@ async fn list_proposals(
             page: others.own_page(&page),
         })
         .await?;
-    Ok(others
-        .merge(&page, own, |proposal: &ProposalJson| {
-            proposal.at.to_string()
-        })
-        .await)
+    let order = |proposal: &ProposalJson| proposal.at.to_string();
+    Ok(others.merge(&page, own, order).await)
 }
 
+/// Handles `GET /v1/proposals/{id}`.
 async fn show_proposal(api: Api, ShowProposal { id }: ShowProposal) -> Reply<ProposalJson> {
     Ok(api.output(terms::Show(id)).await?.into())
 }
 
+/// Handles `POST /v1/proposals/{id}/answer`.
 async fn answer_proposal(api: Api, request: AnswerProposal) -> Reply<ProposalJson> {
     let response = match (request.answer, request.terms) {
         (TermsAnswerWord::Accept, None) => Response::Accept,
@@ -164,32 +167,29 @@ async fn answer_proposal(api: Api, request: AnswerProposal) -> Reply<ProposalJso
             ));
         }
     };
-    sent(
-        &api,
-        api.run(terms::Reply {
-            id: request.id,
-            response,
-        })
-        .await?,
-    )
-    .await
+
+    let reply = terms::Reply {
+        id: request.id,
+        response,
+    };
+    sent(&api, api.run(reply).await?).await
 }
 
+/// Handles `GET /v1/peers/{name}/terms`.
 async fn terms_for_loan(api: Api, request: ShowLoanTerms) -> Reply<TermsChoiceJson> {
     let loan = Loan::Unasked {
         peer: request.name,
-        purpose: read_purpose(&request.purpose)?,
+        purpose: require_purpose(&request.purpose)?,
     };
-    Ok(api
-        .output(Choose {
-            loan,
-            named: None,
-            propose: false,
-        })
-        .await?
-        .into())
+    let choose = Choose {
+        loan,
+        named: None,
+        propose: false,
+    };
+    Ok(api.output(choose).await?.into())
 }
 
+/// Handles `GET /v1/agreements`.
 async fn list_agreements(api: Api, request: ListAgreements) -> Reply<Items<AgreementJson>> {
     let peer = peer(&api, request.who).await?;
     let page = page(request.limit, request.after)?;
@@ -201,6 +201,7 @@ async fn list_agreements(api: Api, request: ListAgreements) -> Reply<Items<Agree
     .await
 }
 
+/// Handles `GET /v1/grants/{id}/receipt`.
 async fn show_receipt(api: Api, ShowReceipt { id }: ShowReceipt) -> Reply<Value> {
     Ok(receipt::linked_data(&api.output(Issue(id)).await?))
 }

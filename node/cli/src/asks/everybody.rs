@@ -12,7 +12,7 @@ use crate::terminal::{
     screen::{json_or_show, note_lines, print_lines, remark, translate},
 };
 
-/// How often the command looks whether the round has ended.
+/// How often the command checks whether the round has ended.
 const LOOK_EVERY: Duration = Duration::from_millis(200);
 
 #[derive(Args)]
@@ -25,6 +25,7 @@ pub struct EverybodyArgs {
     consent: Consent,
 }
 
+/// Sends an ask to all customers, after a dry run that counts them, and waits until all are asked.
 pub async fn ask(session: &Session, args: EverybodyArgs) -> Done {
     let SendAsk {
         selectors,
@@ -56,25 +57,16 @@ pub async fn ask(session: &Session, args: EverybodyArgs) -> Done {
         .required_by_node(session)
         .await?;
     if consent.is_asked() {
-        let counted = session.call(&request).await?;
-        if counted.asked > 0 {
-            note_lines(lines(&counted));
+        let dry_run_round = session.call(&request).await?;
+        if dry_run_round.asked > 0 {
+            note_lines(lines(&dry_run_round));
             session.remark_missing();
             consent.confirm("ask-everybody-confirm").await?;
         }
     }
 
-    let mut answer = session.json(request.dry_run(args.dry_run)).await?;
-    for looks in 0.. {
-        if answers::read::<RoundJson>(&answer)?.state != RoundState::Running {
-            break;
-        }
-        if looks == 10 {
-            remark("ask-everybody-goes-on");
-        }
-        sleep(LOOK_EVERY).await;
-        answer = session.json(ShowAskRound::new()).await?;
-    }
+    let started = session.json(request.dry_run(args.dry_run)).await?;
+    let answer = wait_for_round(session, started).await?;
 
     let round: RoundJson = answers::read(&answer)?;
     if round.state == RoundState::Stopped {
@@ -92,14 +84,36 @@ pub async fn ask(session: &Session, args: EverybodyArgs) -> Done {
     }
 }
 
+/// Polls until the round that `answer` describes has ended, and returns the last answer.
+async fn wait_for_round(
+    session: &Session,
+    mut answer: serde_json::Value,
+) -> Done<serde_json::Value> {
+    const POLLS_BEFORE_HINT: u32 = 10;
+
+    let mut polls = 0;
+    while answers::read::<RoundJson>(&answer)?.state == RoundState::Running {
+        if polls == POLLS_BEFORE_HINT {
+            remark("ask-everybody-goes-on");
+        }
+        polls += 1;
+
+        sleep(LOOK_EVERY).await;
+        answer = session.json(ShowAskRound::new()).await?;
+    }
+    Ok(answer)
+}
+
+/// Says how many customers a round asks, and how many it skips for each reason.
 fn lines(round: &RoundJson) -> Vec<String> {
     let first = if round.state == RoundState::Counted {
         "ask-everybody-counted"
     } else {
         "ask-everybody-done"
     };
-    let all = [(first, round.asked)]
-        .into_iter()
-        .chain(round.passed_over());
-    all.map(|(id, count)| translate(msg!(id, count))).collect()
+    let mut lines = vec![translate(msg!(first, count = round.asked))];
+    for (id, count) in round.passed_over() {
+        lines.push(translate(msg!(id, count)));
+    }
+    lines
 }

@@ -27,8 +27,8 @@ use crate::terminal::{
 async fn confirm_opens(session: &Session, key: Key) -> Done {
     const WRONG: [&str; 2] = ["node-wrong-passphrase", "node-wrong-phrase"];
     let vault = VaultFile::of(&session.home);
-    let tried = spawn_blocking(move || vault.open(&key).map(drop)).await;
-    match tried {
+    let outcome = spawn_blocking(move || vault.open(&key).map(drop)).await;
+    match outcome {
         Ok(Err(failure)) if WRONG.contains(&failure.id) => Err(failure.into()),
         _ => Ok(()),
     }
@@ -46,6 +46,7 @@ pub struct PassphraseArgs {
     no_passphrase: bool,
 }
 
+/// Changes or removes the passphrase.
 pub async fn passphrase(session: &Session, args: PassphraseArgs) -> Done {
     if Settings::shard_of(&session.home).is_some() {
         return Err(NodeRefusal::VaultInDatabase {}.into());
@@ -58,33 +59,19 @@ pub async fn passphrase(session: &Session, args: PassphraseArgs) -> Done {
         args.new_passphrase_file.as_deref(),
         "--new-passphrase-file",
     )?;
-    let phrase = if args.from_phrase {
-        let phrase = asking::phrase(None).await?;
-        confirm_opens(session, Key::Phrase(phrase.clone())).await?;
-        Some(phrase)
-    } else if VaultFile::of(&session.home)
-        .read()
-        .is_ok_and(|vault| vault.protection() == ProtectionKind::None)
-    {
-        None
+    let mut phrase = None;
+    if args.from_phrase {
+        let entered = asking::phrase(None).await?;
+        confirm_opens(session, Key::Phrase(entered.clone())).await?;
+        request.phrase = Some(Secret::new(entered.trim()));
+        phrase = Some(entered);
     } else {
-        // A home without a passphrase has no old one: nothing is sent, and the node decides.
-        match Source::find(args.passphrase_file.as_deref()) {
-            Ok(source) => {
-                let old = source.read(passphrase_question(session)).await?;
-                if !old.is_empty() {
-                    confirm_opens(session, Key::Passphrase(old.clone())).await?;
-                    request.old = Some(Secret::new(&old));
-                }
-            }
-            Err(_) if args.passphrase_file.is_none() => {}
-            Err(ending) => return Err(ending),
-        }
-        None
-    };
-    request.phrase = phrase.as_ref().map(|phrase| Secret::new(phrase.trim()));
+        request.old = read_old_passphrase(session, args.passphrase_file.as_deref()).await?;
+    }
+
     let new = asking::new_passphrase(new_source.as_ref()).await?;
     request.next = new.as_ref().map(|new| Secret::new(new));
+
     let client = session
         .client
         .having_read_a_file(matches!(new_source, Some(Source::File(_))));
@@ -115,4 +102,29 @@ pub async fn passphrase(session: &Session, args: PassphraseArgs) -> Done {
         "passphrase-changed"
     };
     json_or_say(&answer, done)
+}
+
+/// Reads the current passphrase and checks it against the vault. Returns `None` if the vault has
+/// none or none can be read, and the node then decides.
+async fn read_old_passphrase(
+    session: &Session,
+    file: Option<&std::path::Path>,
+) -> Done<Option<Secret>> {
+    let vault = VaultFile::of(&session.home).read();
+    if vault.is_ok_and(|vault| vault.protection() == ProtectionKind::None) {
+        return Ok(None);
+    }
+
+    let source = match Source::find(file) {
+        Ok(source) => source,
+        Err(_) if file.is_none() => return Ok(None),
+        Err(error) => return Err(error),
+    };
+    let old = source.read(passphrase_question(session)).await?;
+    if old.is_empty() {
+        return Ok(None);
+    }
+
+    confirm_opens(session, Key::Passphrase(old.clone())).await?;
+    Ok(Some(Secret::new(&old)))
 }

@@ -66,12 +66,14 @@ struct RestoredJson<'a> {
     review: Option<&'a ReviewJson>,
 }
 
+/// Restores a home from a backup file, or from the backup that a market stores.
 pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
     // This is checked before any prompt.
     allod_home::init::confirm_free(&session.home)?;
-    let read = Arc::new(AtomicU64::new(0));
+
+    let read_bytes = Arc::new(AtomicU64::new(0));
     let from_file = match args.file {
-        Some(path) => Some(open_file(path, Arc::clone(&read)).await?),
+        Some(path) => Some(open_file(path, Arc::clone(&read_bytes)).await?),
         None => None,
     };
     let market = args
@@ -82,20 +84,11 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
     let new_passphrase = args.passphrase.source()?;
     let phrase = asking::phrase(args.phrase_file.as_deref()).await?;
 
-    let (opened, shown, size_bytes) = match from_file {
-        Some(opened) => opened,
+    let input = match from_file {
+        Some(input) => input,
         None => {
-            let (bytes, market) = fetch_backup(
-                COMPUTER,
-                market.as_ref().map_or("", |url| url.as_str()),
-                &phrase,
-            )
-            .await?;
-            (
-                read_backup(Box::new(Cursor::new(bytes)) as Input, &market)?,
-                market,
-                0,
-            )
+            let url = market.as_ref().map_or("", |url| url.as_str());
+            download_from_market(url, &phrase).await?
         }
     };
     let passphrase = asking::new_passphrase(new_passphrase.as_ref()).await?;
@@ -107,15 +100,16 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
             Some(EngineWord::Sled) => EngineName::Sled,
             Some(EngineWord::Redb) => EngineName::Redb,
         },
-        path: shown,
+        path: input.origin,
         phrase,
         passphrase,
     };
-    let work = blocking(move || Ok(allod_home::restore(opened, options)?));
-    let (restored, waiting) = with_progress(work, &read, size_bytes).await?;
-    let site = waiting.site.clone();
+    let work = blocking(move || Ok(allod_home::restore(input.backup, options)?));
+    let (restored, review) = with_progress(work, &read_bytes, input.size_bytes).await?;
+
+    let site = review.site.clone();
     let is_company = restored.kind == KindWord::Vendor;
-    let waiting = ReviewJson::from(waiting);
+    let review = ReviewJson::from(review);
     let home = session.home.display().to_string();
     let at = known_time(restored.at);
 
@@ -126,7 +120,7 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
         at,
         records: restored.records,
         peers: restored.peers,
-        review: is_company.then_some(&waiting),
+        review: is_company.then_some(&review),
     })?;
 
     let facts = facts!(
@@ -139,7 +133,7 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
     say(msg!("restore-done", ..facts))?;
     say(msg!("restore-removed", ..facts))?;
     if is_company {
-        return advise_company(session, &waiting, site);
+        return advise_company(session, &review, site);
     }
     if restored.peers > 0 {
         say(msg!("restore-suspended", ..facts))?;
@@ -149,13 +143,14 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
     say_apart("init-next")
 }
 
-/// Tells a company what is off, and how it gets back to work.
-fn advise_company(session: &Session, waiting: &ReviewJson, site: Option<String>) -> Done {
+/// Tells a company what the restore has disabled, and how to enable it again.
+fn advise_company(session: &Session, review: &ReviewJson, site: Option<String>) -> Done {
     say("review-restore-lost")?;
-    let keys = waiting.keys.len();
-    let codes = waiting.codes.len();
-    let logins = waiting.logins.len();
+    let keys = review.keys.len();
+    let codes = review.codes.len();
+    let logins = review.logins.len();
     say(msg!("review-restore-off", keys, codes, logins))?;
+
     let gateway = Settings::load(&session.home)?.gateway;
     match (gateway.address, gateway.tls_cert) {
         (Some(address), _) => say(msg!("review-restore-gateway", address))?,
@@ -170,35 +165,53 @@ fn advise_company(session: &Session, waiting: &ReviewJson, site: Option<String>)
 
     say_apart("review-restore-trial")?;
     say_apart("review-restore-next")?;
-    say_apart(site.map_or_else(
-        || "review-restore-no-site".into(),
-        |site| msg!("review-restore-site", site),
-    ))
+    match site {
+        Some(site) => say_apart(msg!("review-restore-site", site)),
+        None => say_apart("review-restore-no-site"),
+    }
 }
 
 type Input = Box<dyn Read + Send>;
 
-/// Reads the header of a backup file. Returns it with the file's name and size.
-async fn open_file(
-    path: PathBuf,
-    count: Arc<AtomicU64>,
-) -> Done<(ClosedBackup<Input>, String, u64)> {
+/// A backup whose header has been read.
+struct BackupInput {
+    backup: ClosedBackup<Input>,
+    /// The file or market that it comes from, as errors name it.
+    origin: String,
+    /// The total for the progress bar. It is 0 for a backup that is in memory already.
+    size_bytes: u64,
+}
+
+/// Opens a backup file and reads its header. `read_bytes` counts all that is read of the file.
+async fn open_file(path: PathBuf, read_bytes: Arc<AtomicU64>) -> Done<BackupInput> {
     // Opening a pipe may block.
     blocking(move || {
         let file = File::open(&path).at_path(&path)?;
-        let shown = path.display().to_string();
-        let about = file.metadata().at_path(&path)?;
-        if about.is_dir() {
+        let metadata = file.metadata().at_path(&path)?;
+        if metadata.is_dir() {
             return Err(CliError::file(&path, &io::ErrorKind::IsADirectory.into()));
         }
 
-        Ok((
-            read_backup(Box::new(CountingFile(file, count)) as Input, &shown)?,
-            shown,
-            about.len(),
-        ))
+        let origin = path.display().to_string();
+        let reader: Input = Box::new(CountingFile(file, read_bytes));
+        Ok(BackupInput {
+            backup: read_backup(reader, &origin)?,
+            origin,
+            size_bytes: metadata.len(),
+        })
     })
     .await
+}
+
+/// Downloads the backup that belongs to this recovery phrase, and reads its header.
+async fn download_from_market(url: &str, phrase: &str) -> Done<BackupInput> {
+    let (bytes, origin) = fetch_backup(COMPUTER, url, phrase).await?;
+    let reader: Input = Box::new(Cursor::new(bytes));
+    Ok(BackupInput {
+        backup: read_backup(reader, &origin)?,
+        origin,
+        size_bytes: 0,
+    })
 }
 
 /// Runs `work` on its own thread, so that Ctrl-C can still end the command.

@@ -3,9 +3,9 @@
 use std::path::PathBuf;
 
 use allod_api::{
-    AddWish, ChoiceState, CloseWish, Letter, ListWishes, PreviewWish, PublishWish, SendWish,
-    ShowCompany, TellRequest, Text, WishChannel, WishJson, WishPreviewJson, WishSentJson,
-    company_letter_stem,
+    AddWish, ChoiceState, CloseWish, Letter, ListWishes, OrText, PreviewWish, PublishWish,
+    SendWish, ShowCompany, TellRequest, Text, WishChannel, WishJson, WishPreviewJson, WishSentJson,
+    Word, company_letter_stem,
 };
 use allod_messages::{Facts, Message, buying, plain_lines};
 use allod_protocol::exchanges::wishes::WishState;
@@ -109,12 +109,12 @@ async fn add(
         terms,
     }: AddArgs,
 ) -> Done {
-    let until = until.end()?;
+    let until = until.end()?.map(OrText::Value);
     let max = max.map(|max| lines::typed_amount(&max));
     let wish = session
         .answer(AddWish {
             text,
-            category,
+            category: Word::parse(&category),
             area,
             max,
             until,

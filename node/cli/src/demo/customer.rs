@@ -24,21 +24,23 @@ struct CustomerJson {
     words: Vec<String>,
 }
 
-/// Starts a person's node in a temporary folder, accepts the invitation, and says that the words
-/// are the same.
+/// Starts a person's node in a temporary folder, accepts the invitation, and confirms the pairing
+/// words.
 ///
 /// It does not wait for the company to confirm, so that one script can play both sides. After a
-/// failure nothing stays.
+/// failure the node is stopped and its folder removed.
 pub async fn run(session: &Session, invitation: String) -> Done {
     let folder = tempfile::Builder::new()
         .prefix("allod-demo-")
         .tempdir()
         .map_err(|error| failed(error.into()))?;
+
     let person = PEOPLE[allod_platform::rng().next_u32() as usize % PEOPLE.len()];
     let node = Node {
         name: person.name(),
         home: folder.path().join("customer"),
     };
+
     node.run(&["init", "--name", &node.name, "--no-passphrase"])
         .map_err(failed)?;
     node.run(&["start"]).map_err(failed)?;
@@ -77,14 +79,12 @@ async fn connect(session: &Session, node: &Node, person: &Person, invitation: St
         words = pairing.words.join(" "),
         home = for_shell(&home)
     );
-    json_or_say(
-        &CustomerJson {
-            home,
-            name,
-            words: pairing.words,
-        },
-        message,
-    )
+    let answer = CustomerJson {
+        home,
+        name,
+        words: pairing.words,
+    };
+    json_or_say(&answer, message)
 }
 
 fn failed(why: DemoError) -> CliError {

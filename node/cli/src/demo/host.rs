@@ -45,6 +45,7 @@ pub struct Host {
 }
 
 impl Host {
+    /// Starts the host, and waits until its nodes are ready.
     pub async fn start() -> Done<Self> {
         let log = tempfile::tempfile().map_err(|error| {
             let message = msg!(
@@ -54,6 +55,7 @@ impl Host {
             );
             CliError::failed(Code::Failed, message)
         })?;
+
         let mut command = background::command()?;
         command.args(["demo", "host"]).stdin(Stdio::piped());
 
@@ -69,10 +71,8 @@ impl Host {
 
     /// Lets the host outlive this process.
     pub fn keep(&mut self) -> Done {
-        if let Some(stdin) = self
-            .process
-            .as_mut()
-            .and_then(|process| process.stdin.as_mut())
+        if let Some(process) = &mut self.process
+            && let Some(stdin) = &mut process.stdin
         {
             writeln!(stdin, "{KEEP}").map_err(CliError::internal)?;
         }

@@ -175,22 +175,19 @@ fn statement(today: Date) -> String {
     for series in &SERIES {
         let newest = today - series.newest_days_ago.days();
         let oldest_amount = series.cents.last().expect("a series has an amount");
-        for (earlier, cents) in
-            (0..series.count).zip(series.cents.iter().chain(std::iter::repeat(oldest_amount)))
-        {
-            payments.push((
-                newest - (earlier * series.every_months).months(),
-                series.label,
-                *cents,
-            ));
+        let amounts = series.cents.iter().chain(std::iter::repeat(oldest_amount));
+        for (index, cents) in (0..series.count).zip(amounts) {
+            let date = newest - (index * series.every_months).months();
+            payments.push((date, series.label, *cents));
         }
     }
-    for (label, least_cents, every_days) in SHOPPING {
+
+    for (label, min_cents, every_days) in SHOPPING {
         for days_ago in (1..365_i64).step_by(every_days) {
             // The amounts vary, so that no shop looks like a contract, and are the same in each
             // demo.
-            let extra_cents = days_ago * days_ago * 37 % least_cents;
-            payments.push((today - days_ago.days(), label, least_cents + extra_cents));
+            let extra_cents = days_ago * days_ago * 37 % min_cents;
+            payments.push((today - days_ago.days(), label, min_cents + extra_cents));
         }
     }
     payments.sort();

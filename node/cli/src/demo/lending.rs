@@ -36,7 +36,7 @@ struct VerifiedJson {
     ok: bool,
 }
 
-/// Pairs Ben with the shop. He lends his address, changes it and takes it back.
+/// Pairs Ben with the shop. He lends his address, changes it and revokes the grant.
 pub fn check_main_job(progress: &mut Progress, folder: &Path) -> DemoResult {
     let shop = Node::of(Actor::Shop, folder);
     let ben = Node::of(Actor::Ben, folder);
@@ -63,7 +63,7 @@ pub fn check_main_job(progress: &mut Progress, folder: &Path) -> DemoResult {
     check_unreadable(&shop, &ben, street, Code::NoGrant)?;
 
     progress.begin(Step::Lend);
-    let loan: GrantedJson = ben.answer(&[
+    let granted: GrantedJson = ben.answer(&[
         "answer", &ask, "--only", street, "--only", postcode, "--only", city, "--yes",
     ])?;
     wait_for_address(&shop, &ben, &BEN.address)?;
@@ -79,13 +79,13 @@ pub fn check_main_job(progress: &mut Progress, folder: &Path) -> DemoResult {
     ));
 
     progress.begin(Step::TakeBack);
-    ben.run(&["take-back", &loan.grant, "--yes"])?;
+    ben.run(&["take-back", &granted.grant, "--yes"])?;
     ben.set(BENS_THIRD_ADDRESS.assignments())?;
-    ben.wait_for(&["loans", "--given"], |loans: Items<GrantJson>| {
-        loans
+    ben.wait_for(&["loans", "--given"], |grants: Items<GrantJson>| {
+        grants
             .items
             .into_iter()
-            .find(|one| one.grant == loan.grant && one.purge == Purge::Confirmed)
+            .find(|grant| grant.grant == granted.grant && grant.purge == Purge::Confirmed)
     })?;
     for path in Address::PATHS {
         check_unreadable(&shop, &ben, path, Code::Revoked)?;
@@ -140,7 +140,7 @@ pub fn open_counter(progress: &mut Progress, folder: &Path) -> DemoResult {
     wait_for_ask(&ana).map(drop)
 }
 
-/// Returns the id of the open request, once the node has one.
+/// Waits until the node has an open incoming ask, and returns its id.
 fn wait_for_ask(node: &Node) -> DemoResult<String> {
     let open = node.wait_for(&["asks", "--in"], |asks: Items<AskJson>| {
         asks.items
@@ -155,8 +155,8 @@ fn wait_for_address(shop: &Node, customer: &Node, address: &Address) -> DemoResu
     let [street, postcode, city] = Address::PATHS;
     shop.wait_for(
         &["get", street, postcode, city, "--from", &customer.name],
-        |read: Items<FieldJson>| {
-            let has_line = |line: &&str| read.items.iter().any(|field| field.value == *line);
+        |fields: Items<FieldJson>| {
+            let has_line = |line: &&str| fields.items.iter().any(|field| field.value == *line);
             address.lines().iter().all(has_line).then_some(())
         },
     )

@@ -30,11 +30,16 @@ const RETRY_EVERY: Duration = Duration::from_millis(50);
 pub type DemoError = Box<dyn Error + Send + Sync>;
 pub type DemoResult<T = ()> = Result<T, DemoError>;
 
-/// Fails with the reason `otherwise` unless the condition holds.
-pub fn check(holds: bool, otherwise: &str) -> DemoResult {
-    if holds { Ok(()) } else { Err(otherwise.into()) }
+/// Fails with this reason unless the condition holds.
+pub fn check(condition: bool, reason: &str) -> DemoResult {
+    if condition {
+        Ok(())
+    } else {
+        Err(reason.into())
+    }
 }
 
+/// A node of the demo, on whose home commands are run as child processes.
 pub struct Node {
     /// The name by which its peers know it.
     pub name: String,
@@ -119,18 +124,18 @@ impl Node {
     pub fn pair_with(&self, guest: &Self) -> DemoResult<Vec<String>> {
         let picture = self.file_path("invitation.png");
         let mut invite = self.command(&["invite", "--yes", "--png", &picture])?;
-        let mut inviting = invite
+        let mut inviter = invite
             .stdout(Stdio::piped())
             .stderr(Stdio::null())
             .spawn()?;
-        let mut lines = BufReader::new(inviting.stdout.take().expect("it is piped")).lines();
+        let mut lines = BufReader::new(inviter.stdout.take().expect("it is piped")).lines();
         // The first line comes when the picture is written.
         lines.next().ok_or("no invitation was shown")??;
 
         let accepted: PairedJson = guest.answer(&["accept", "--image", &picture, "--yes"])?;
         let invited: PairedJson =
             serde_json::from_str(&lines.next().ok_or("the pairing did not end")??)?;
-        inviting.wait()?;
+        inviter.wait()?;
         fs::remove_file(picture)?;
 
         check(

@@ -102,8 +102,8 @@ pub fn collect(progress: &mut Progress, folder: &Path) -> DemoResult {
 
     let offers = ana.wait_for(
         &["offer", "list", &request.intent],
-        |compared: ComparisonJson| {
-            let received: Vec<_> = compared
+        |comparison: ComparisonJson| {
+            let received: Vec<_> = comparison
                 .items
                 .into_iter()
                 .filter(|offer| offer.from != ELECTRICITY)
@@ -111,8 +111,9 @@ pub fn collect(progress: &mut Progress, folder: &Path) -> DemoResult {
             (received.len() == OFFERS.len()).then_some(received)
         },
     )?;
+    let (cheaper_supplier, _) = &OFFERS[0];
     check(
-        offers[0].from == OFFERS[0].0.name(),
+        offers[0].from == cheaper_supplier.name(),
         "the cheaper offer is not the first",
     )
 }
@@ -120,8 +121,8 @@ pub fn collect(progress: &mut Progress, folder: &Path) -> DemoResult {
 /// Waits for the quote request, checks that it lacks the title that Ana keeps to herself, and makes
 /// the offer.
 fn reply(supplier: &Node, tariff: &Tariff, private_title: &str) -> DemoResult {
-    let request = supplier.wait_for(&["intents"], |all: Items<Value>| {
-        all.items.into_iter().next()
+    let request = supplier.wait_for(&["intents"], |wishes: Items<Value>| {
+        wishes.items.into_iter().next()
     })?;
     check(
         !request.to_string().contains(private_title),
@@ -144,7 +145,10 @@ impl Tariff {
         json!({
             "name": translate(self.name),
             "price": {"currency": "EUR", "monthly": self.monthly, "kwh": self.kwh},
-            "facts": {"fixed_months": self.fixed_months, "renewable_percent": self.renewable_percent},
+            "facts": {
+                "fixed_months": self.fixed_months,
+                "renewable_percent": self.renewable_percent,
+            },
         })
     }
 }

@@ -1,4 +1,4 @@
-//! The steps of the demo, and the lines that tell them.
+//! The steps of the demo, and the output that announces them.
 
 use allod_messages::Message;
 use serde::Serialize;

@@ -26,6 +26,7 @@ pub struct AccessArgs {
     page: PagingArgs,
 }
 
+/// Shows the grants of a field or of a peer, whichever the argument names.
 pub async fn access(session: &Session, args: AccessArgs) -> Done {
     // A petname contains no slash, and every path does.
     if args.target.contains('/') {
@@ -39,59 +40,69 @@ pub async fn access(session: &Session, args: AccessArgs) -> Done {
 async fn of_field(session: &Session, args: AccessArgs) -> Done {
     let path = &args.target;
     let mut pages = session.list(ShowAccess::new().path(path), &args.page);
-    let all = pages.answer().await?;
-    let has = |grant: &GrantJson| grant.is_open() && !grant.is_held();
-    let reads_on = |grant: &GrantJson| {
-        is_untold(grant) && CopyAccess::at(now(), grant.readable_until()) != CopyAccess::Over
-    };
-    if !all.iter().any(|grant| has(grant) || reads_on(grant)) {
-        let mut peers = session.call(ListPeers::new()).await?.items;
-        peers.retain(|peer| peer.may_hold_unlisted);
-        if peers.is_empty() {
-            say(msg!("no-access", thing = name_thing(path)))?;
-        }
-
-        for peer in &peers {
-            if let Some(day) = peer.all_taken_back {
-                say(msg!("loans-all-taken-back", peer = &peer.peer, day))?;
-                continue;
-            }
-            let id = if peer.knows_newer {
-                "doubt-we-are-older"
-            } else {
-                "loans-unlisted"
-            };
-            say_with_try(msg!(id, peer = &peer.peer))?;
-        }
+    let grants = pages.answer().await?;
+    if !grants.iter().any(can_peer_read) {
+        print_no_known_holder(session, path).await?;
     }
 
-    for grant in &all {
-        let who = shown::unproven_of(session, &grant.peer).await;
-        print(&format!("{} {who}", sentence(path, grant)))?;
+    for grant in &grants {
+        let identity = shown::unproven_of(session, &grant.peer).await;
+        print(&format!("{} {identity}", sentence(path, grant)))?;
         if !grant.is_held() {
             print_lines(crate::recipients::reached(&grant.peer, &grant.recipients))?;
         }
 
-        if has(grant) {
+        if is_open_and_given(grant) {
             let id = if grant.is_gift() {
                 "gift-stop"
             } else {
                 "grant-take-back"
             };
-            print(&format!(
-                "    {}",
-                translate(msg!(id, grant = &grant.grant))
-            ))?;
+            let hint = translate(msg!(id, grant = &grant.grant));
+            print(&format!("    {hint}"))?;
         }
     }
 
     crate::devices::say_also_lent(session, &[path]).await?;
-    if all.is_empty() {
+    if grants.is_empty() {
         warn_if_unknown(session, path).await;
     }
 
     note_more(pages.rest());
     Ok(())
+}
+
+/// Says that nobody has the field, or else names the peers that may hold grants which this node
+/// does not know, as after a restore.
+async fn print_no_known_holder(session: &Session, path: &str) -> Done {
+    let mut peers = session.call(ListPeers::new()).await?.items;
+    peers.retain(|peer| peer.may_hold_unlisted);
+    if peers.is_empty() {
+        return say(msg!("no-access", thing = name_thing(path)));
+    }
+
+    for peer in &peers {
+        if let Some(day) = peer.all_taken_back {
+            say(msg!("loans-all-taken-back", peer = &peer.peer, day))?;
+        } else if peer.knows_newer {
+            say_with_try(msg!("doubt-we-are-older", peer = &peer.peer))?;
+        } else {
+            say_with_try(msg!("loans-unlisted", peer = &peer.peer))?;
+        }
+    }
+    Ok(())
+}
+
+/// Whether the grant is open, or its holder has not received the revocation and can still read.
+fn can_peer_read(grant: &GrantJson) -> bool {
+    if is_open_and_given(grant) {
+        return true;
+    }
+    is_untold(grant) && CopyAccess::at(now(), grant.readable_until()) != CopyAccess::Over
+}
+
+fn is_open_and_given(grant: &GrantJson) -> bool {
+    grant.is_open() && !grant.is_held()
 }
 
 fn is_untold(grant: &GrantJson) -> bool {
@@ -126,6 +137,7 @@ async fn of_peer(session: &Session, args: AccessArgs) -> Done {
         row.rotate_left(1);
         row
     };
+
     if !is_json() {
         let peer = session.call(ShowPeer::new(&args.target)).await?;
         print(&shown::about(&peer))?;

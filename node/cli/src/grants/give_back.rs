@@ -1,4 +1,4 @@
-//! The `give-back` command, with which a holder ends a loan or refuses a company's gift.
+//! The `give-back` command, with which a holder ends a grant or refuses a company's gift.
 
 use allod_api::{GiveBack, ShowGrant};
 use allod_protocol::step::command::Delivery;
@@ -13,6 +13,7 @@ pub struct GiveBackArgs {
     remove: bool,
 }
 
+/// Ends a grant that this node holds, and prints whether the lender was notified.
 pub async fn give_back(session: &Session, args: GiveBackArgs) -> Done {
     let answer = session
         .answer(GiveBack::new(&args.grant).remove(args.remove))
@@ -27,24 +28,20 @@ pub async fn give_back(session: &Session, args: GiveBackArgs) -> Done {
         things = grant.selectors.join(", ")
     );
 
-    say(msg!(
-        if grant.is_gift() {
-            "gift-refused"
-        } else {
-            "give-back-done"
-        },
-        ..facts
-    ))?;
+    let id = if grant.is_gift() {
+        "gift-refused"
+    } else {
+        "give-back-done"
+    };
+    say(msg!(id, ..facts))?;
 
-    if let Some(told) = answer.told.first() {
-        say(msg!(
-            if told.state == Delivery::Delivered {
-                "give-back-told"
-            } else {
-                "give-back-queued"
-            },
-            ..facts
-        ))?;
+    if let Some(status) = answer.told.first() {
+        let id = if status.state == Delivery::Delivered {
+            "give-back-told"
+        } else {
+            "give-back-queued"
+        };
+        say(msg!(id, ..facts))?;
     }
 
     match answer.removed {

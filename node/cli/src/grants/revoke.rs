@@ -38,6 +38,7 @@ pub struct RevokeArgs {
     consent: Consent,
 }
 
+/// Revokes what the arguments name. Only revoking all of a peer's grants needs a confirmation.
 pub async fn revoke(session: &Session, args: RevokeArgs) -> Done {
     let target = args.target;
     let is_partial = target.starts_with(GRANT_PREFIX) || !args.selectors.is_empty();
@@ -58,30 +59,8 @@ pub async fn revoke(session: &Session, args: RevokeArgs) -> Done {
         }
         session.answer(RevokeGrant::new(&target)).await?
     } else {
-        let consent = args.consent;
-        if args.selectors.is_empty() && !consent.yes {
-            // What the peer lends us is not ours to take back.
-            match preview_grants(session, consent, &target, |grant| !grant.is_held()).await {
-                Ok(false)
-                    if session
-                        .call(ShowPeer::new(&target))
-                        .await
-                        .is_ok_and(|peer| peer.may_hold_unlisted) =>
-                {
-                    consent
-                        .confirm(msg!("revoke-everything-ask", peer = &target))
-                        .await?;
-                }
-                Ok(false) => {}
-                Ok(true) => consent.confirm(msg!("revoke-ask", peer = &target)).await?,
-                // Taking back needs no passphrase, but the list of what is lent does.
-                Err(CliError::Failed(failure)) if failure.id == PASSPHRASE_NEEDED => {
-                    consent
-                        .confirm(msg!("agent-revoke-ask", peer = &target))
-                        .await?;
-                }
-                Err(ending) => return Err(ending),
-            }
+        if args.selectors.is_empty() && !args.consent.yes {
+            confirm_revoking_all(session, args.consent, &target).await?;
         }
 
         session
@@ -90,28 +69,47 @@ pub async fn revoke(session: &Session, args: RevokeArgs) -> Done {
     };
     say_revoked(&answer)?;
 
-    if is_partial && let Some(told) = answer.told.first() {
+    if is_partial && let Some(status) = answer.told.first() {
         // A locked home may refuse to show the peer.
-        if session
-            .call(ShowPeer::new(&told.peer))
-            .await
-            .is_ok_and(|peer| peer.needs_taking_back_all())
-        {
-            say_with_try(msg!("loans-unlisted", peer = &told.peer))?;
+        let peer = session.call(ShowPeer::new(&status.peer)).await;
+        if peer.is_ok_and(|peer| peer.needs_taking_back_all()) {
+            say_with_try(msg!("loans-unlisted", peer = &status.peer))?;
         }
     }
 
-    let taken = answer
+    let revoked_selectors = answer
         .revoked
         .iter()
-        .flat_map(|one| &one.selectors)
+        .flat_map(|grant| &grant.selectors)
         .map(String::as_str)
         .collect_vec();
-    crate::devices::say_also_lent(session, &taken).await
+    crate::devices::say_also_lent(session, &revoked_selectors).await
+}
+
+/// Lists what a peer holds and asks whether to revoke it all. If it holds nothing, nobody is asked.
+async fn confirm_revoking_all(session: &Session, consent: Consent, peer: &str) -> Done {
+    // What the peer lends to us is not ours to revoke.
+    let has_grants = match preview_grants(session, consent, peer, |grant| !grant.is_held()).await {
+        Ok(has_grants) => has_grants,
+        // Revoking needs no passphrase, but listing the grants does.
+        Err(CliError::Failed(failure)) if failure.id == PASSPHRASE_NEEDED => {
+            return consent.confirm(msg!("agent-revoke-ask", peer)).await;
+        }
+        Err(error) => return Err(error),
+    };
+    if has_grants {
+        return consent.confirm(msg!("revoke-ask", peer)).await;
+    }
+
+    let details = session.call(ShowPeer::new(peer)).await;
+    if details.is_ok_and(|details| details.may_hold_unlisted) {
+        consent.confirm(msg!("revoke-everything-ask", peer)).await?;
+    }
+    Ok(())
 }
 
 fn say_revoked(answer: &RevokedJson) -> Done {
-    let peer = answer.told.first().map_or("", |told| &told.peer);
+    let peer = answer.told.first().map_or("", |status| &status.peer);
     let revoked = &answer.revoked;
     if revoked.is_empty() {
         say(msg!("revoke-everything", peer))?;
@@ -119,34 +117,7 @@ fn say_revoked(answer: &RevokedJson) -> Done {
         return say(msg!("revoke-limits", peer));
     }
 
-    let had = |one: &RevokedGrantJson| one.delivered_through > 0 || answer.may_hold_unlisted;
-    let mut said = HashSet::new();
-    for one in revoked {
-        // Selectors that another grant still lends are reported below.
-        let gone = one
-            .selectors
-            .iter()
-            .filter(|selector| !is_still_lent(answer, selector))
-            .cloned()
-            .collect_vec();
-        if !gone.is_empty() && said.insert((gone.clone(), had(one), &one.mode)) {
-            let things = name_things(&gone);
-            let done = if one.mode == Mode::Give {
-                "gift-stopped"
-            } else {
-                "revoke-done"
-            };
-            say(msg!(
-                if had(one) {
-                    done
-                } else {
-                    "revoke-done-undelivered"
-                },
-                peer,
-                things
-            ))?;
-        }
-    }
+    print_revoked_selectors(answer, peer)?;
     for lent in &answer.still_lent {
         say_with_try(msg!(
             "revoke-still-lent",
@@ -155,9 +126,14 @@ fn say_revoked(answer: &RevokedJson) -> Done {
             thing = name_thing(&plain(&lent.selector))
         ))?;
     }
-    if !revoked.iter().any(|one| had(one) && one.mode != Mode::Give) {
+
+    let was_loan_delivered = revoked
+        .iter()
+        .any(|grant| may_have_received(answer, grant) && grant.mode != Mode::Give);
+    if !was_loan_delivered {
         return Ok(());
     }
+
     super::say_heard(&answer.told, Some(answer))?;
     print_lines(crate::recipients::reached(peer, &answer.recipients))?;
     if answer.downloaded {
@@ -166,29 +142,62 @@ fn say_revoked(answer: &RevokedJson) -> Done {
     say(msg!("revoke-limits", peer))
 }
 
+/// Prints what the peer no longer gets. Grants with the same outcome share one line.
+fn print_revoked_selectors(answer: &RevokedJson, peer: &str) -> Done {
+    let mut printed = HashSet::new();
+    for grant in &answer.revoked {
+        // The caller reports the selectors that another grant still lends.
+        let ended = grant
+            .selectors
+            .iter()
+            .filter(|selector| !is_still_lent(answer, selector))
+            .cloned()
+            .collect_vec();
+        if ended.is_empty()
+            || !printed.insert((ended.clone(), may_have_received(answer, grant), &grant.mode))
+        {
+            continue;
+        }
+
+        let id = if !may_have_received(answer, grant) {
+            "revoke-done-undelivered"
+        } else if grant.mode == Mode::Give {
+            "gift-stopped"
+        } else {
+            "revoke-done"
+        };
+        say(msg!(id, peer, things = name_things(&ended)))?;
+    }
+    Ok(())
+}
+
 fn is_still_lent(answer: &RevokedJson, selector: &str) -> bool {
-    let read = |selector: &str| selector.parse::<Selector>().ok();
-    let mut still = answer
+    let Ok(revoked) = selector.parse::<Selector>() else {
+        return false;
+    };
+    answer
         .still_lent
         .iter()
-        .filter_map(|lent| read(&lent.selector));
-    read(selector).is_some_and(|selector| still.any(|lent| overlap(&lent, &selector)))
+        .filter_map(|lent| lent.selector.parse::<Selector>().ok())
+        .any(|lent| overlap(&lent, &revoked))
+}
+
+/// Whether the peer may have received anything under the grant, also from another copy of this home.
+fn may_have_received(answer: &RevokedJson, revoked: &RevokedGrantJson) -> bool {
+    revoked.delivered_through > 0 || answer.may_hold_unlisted
 }
 
 /// The active and suspended grants to or from a peer.
 pub async fn open_grants(
     session: &Session,
     peer: &str,
-    concerns: impl Fn(&GrantJson) -> bool,
+    is_relevant: impl Fn(&GrantJson) -> bool,
 ) -> Done<Vec<GrantJson>> {
     // The oldest come first and ended grants are mixed in, so all pages are read.
     let mut pages = session.pages(ListGrants::new().peer(peer), &PagingArgs::default());
-    Ok(pages
-        .all()
-        .await?
-        .into_iter()
-        .filter(|grant| grant.is_open() && concerns(grant))
-        .collect())
+    let mut grants = pages.all().await?;
+    grants.retain(|grant| grant.is_open() && is_relevant(grant));
+    Ok(grants)
 }
 
 /// Returns whether any open grant would end. If the person will be prompted, also lists those
@@ -197,9 +206,9 @@ pub async fn preview_grants(
     session: &Session,
     consent: Consent,
     peer: &str,
-    concerns: impl Fn(&GrantJson) -> bool,
+    is_relevant: impl Fn(&GrantJson) -> bool,
 ) -> Done<bool> {
-    let open = open_grants(session, peer, concerns).await?;
+    let open = open_grants(session, peer, is_relevant).await?;
     if consent.is_asked() {
         note(&shown::about(&session.call(ShowPeer::new(peer)).await?));
         if !open.is_empty() {

@@ -57,6 +57,25 @@ pub struct Batch<'c> {
     held: BTreeMap<(usize, String), Option<String>>,
 }
 
+/// The result of importing all files.
+pub struct BatchOutcome {
+    /// The sum of the node's answers. It is `None` if no file was read.
+    pub totals: Option<ImportedJson>,
+    /// The first failure that makes the command fail.
+    pub first_failure: Option<CliError>,
+}
+
+/// The failures of the files so far.
+#[derive(Default)]
+struct Failures {
+    /// The first one that makes the command fail.
+    first_fatal: Option<CliError>,
+    /// The first table that may hold payments. It fails the command only if no file was read.
+    first_unsure: Option<CliError>,
+    /// How many files in folders and archives have an unknown format.
+    left_out: u64,
+}
+
 /// Why a file is sent.
 #[derive(Clone, Copy)]
 enum Sending<'m> {
@@ -82,81 +101,55 @@ impl<'c> Batch<'c> {
         }
     }
 
-    /// Imports all files. Returns the totals if any file was read, and the first failure of a file
-    /// that the person named.
-    pub async fn bring(&mut self) -> Done<(Option<ImportedJson>, Option<CliError>)> {
-        let mut all = ImportedJson::default();
-        let mut failed = None;
-        let mut left_out = 0;
-        let mut may_be_payments = None;
-        let mut found = FileQueue::behind(&self.args.file);
-        for place in 0.. {
-            let Some(file) = found.next().await? else {
+    /// Imports all files. A file that fails does not stop the others, unless the node is gone or
+    /// locked.
+    pub async fn bring(&mut self) -> Done<BatchOutcome> {
+        let mut totals = ImportedJson::default();
+        let mut failures = Failures::default();
+        let mut files = FileQueue::behind(&self.args.file);
+        for index in 0.. {
+            let Some(file) = files.next().await? else {
                 break;
             };
 
-            let answer = self.ask_and_send(place, &file, all.import.as_deref()).await;
-            if file.is_named && self.args.file.len() == 1 && place == 0 {
-                return Ok((Some(answer?), None));
+            let answer = self
+                .ask_and_send(index, &file, totals.import.as_deref())
+                .await;
+            let is_only_file = file.is_named && self.args.file.len() == 1 && index == 0;
+            if is_only_file {
+                return Ok(BatchOutcome {
+                    totals: Some(answer?),
+                    first_failure: None,
+                });
             }
 
-            let name = plain(&file.name);
-            let table = answer
-                .as_ref()
-                .map_or_else(table_map::of_refusal, |answer| answer.table.clone());
+            let table = match &answer {
+                Ok(answer) => answer.table.clone(),
+                Err(error) => table_map::of_refusal(error),
+            };
             let (state, records) = match answer {
                 Ok(answer) => {
                     let records = answer.records;
                     if !file.is_named && answer.originals.is_none() {
-                        remark(msg!("import-file-read", name, count = records));
+                        remark(msg!(
+                            "import-file-read",
+                            name = plain(&file.name),
+                            count = records
+                        ));
                     }
-                    all.add(&file.name, answer);
+                    totals.add(&file.name, answer);
                     (ImportedFileState::Read, records)
                 }
                 Err(CliError::Failed(failure))
                     if !matches!(failure.code, Code::NotRunning | Code::Locked) =>
                 {
-                    let (what, attempt) = failure.two_lines(lang());
-                    let is_expected = !file.is_named && failure.id == UNKNOWN;
-                    left_out += u64::from(is_expected);
-                    if !is_expected {
-                        let what = if failure.id == FILE_STOPPED {
-                            what
-                        } else {
-                            format!("{name}: {what}")
-                        };
-                        remark_line(&with_try((what, attempt)));
-                    } else if left_out <= LEFT_OUT_SHOWN {
-                        remark_line(&format!("{name}: {what}"));
-                    }
-
-                    let waits = table
-                        .as_ref()
-                        .is_some_and(|table| self.is_worth_asking(&file, table));
-                    if file.is_named
-                        || self.args.strict
-                        || waits
-                        || failure.id == IMPORT_CONTRADICTS
-                    {
-                        failed = failed.or(Some(CliError::Failed(failure)));
-                    } else if failure.id == UNSURE {
-                        may_be_payments = may_be_payments.or(Some(CliError::Failed(failure)));
-                    }
-
-                    let is_known = matches!(file.content, Content::LeftOut(LooksLike::Picture));
-                    (
-                        if is_known {
-                            ImportedFileState::Known
-                        } else {
-                            ImportedFileState::Unknown
-                        },
-                        0,
-                    )
+                    self.report_failure(&mut failures, &file, table.as_ref(), *failure);
+                    (unread_state(&file), 0)
                 }
-                Err(ending) => return Err(ending),
+                Err(error) => return Err(error),
             };
 
-            all.files.push(ImportedFileJson {
+            totals.files.push(ImportedFileJson {
                 name: file.name,
                 state: state.into(),
                 records,
@@ -164,42 +157,78 @@ impl<'c> Batch<'c> {
             });
         }
 
-        if left_out > LEFT_OUT_SHOWN {
-            remark(msg!("import-and-more", count = left_out - LEFT_OUT_SHOWN));
+        if failures.left_out > LEFT_OUT_SHOWN {
+            remark(msg!(
+                "import-and-more",
+                count = failures.left_out - LEFT_OUT_SHOWN
+            ));
         }
 
-        let all = Some(all).filter(|all| {
-            all.files
-                .iter()
-                .any(|file| file.state == ImportedFileState::Read)
-        });
-        if all.is_none() {
-            failed = failed.or(may_be_payments);
+        if totals
+            .files
+            .iter()
+            .any(|file| file.state == ImportedFileState::Read)
+        {
+            Ok(BatchOutcome {
+                totals: Some(totals),
+                first_failure: failures.first_fatal,
+            })
+        } else {
+            Ok(BatchOutcome {
+                totals: None,
+                first_failure: failures.first_fatal.or(failures.first_unsure),
+            })
         }
-        Ok((all, failed))
+    }
+
+    /// Prints why a file was not imported, and adds that to `failures`.
+    fn report_failure(
+        &self,
+        failures: &mut Failures,
+        file: &InputFile,
+        table: Option<&Understood>,
+        failure: crate::terminal::error::Failure,
+    ) {
+        let name = plain(&file.name);
+        let (problem, hint) = failure.two_lines(lang());
+        if !file.is_named && failure.id == UNKNOWN {
+            // Folders and archives usually contain some files of other formats.
+            failures.left_out += 1;
+            if failures.left_out <= LEFT_OUT_SHOWN {
+                remark_line(&format!("{name}: {problem}"));
+            }
+        } else if failure.id == FILE_STOPPED {
+            // This message names the file itself.
+            remark_line(&with_try((problem, hint)));
+        } else {
+            remark_line(&with_try((format!("{name}: {problem}"), hint)));
+        }
+
+        let needs_answers = table.is_some_and(|table| self.is_worth_asking(file, table));
+        let is_fatal =
+            file.is_named || self.args.strict || needs_answers || failure.id == IMPORT_CONTRADICTS;
+        if is_fatal {
+            failures.first_fatal.get_or_insert(failure.into());
+        } else if failure.id == UNSURE {
+            failures.first_unsure.get_or_insert(failure.into());
+        }
     }
 
     /// Resends the files with held-back values after the person has agreed.
     pub async fn again_with_yes(&self, import: Option<&str>) -> Done<Vec<ImportedJson>> {
         let mut answers = Vec::new();
-        let mut found = FileQueue::behind(&self.args.file);
-        for place in 0.. {
-            let Some(file) = found.next().await? else {
+        let mut files = FileQueue::behind(&self.args.file);
+        for index in 0.. {
+            let Some(file) = files.next().await? else {
                 break;
             };
-            if let Some(map) = self.held.get(&(place, file.name.clone())) {
-                answers.push(
-                    self.send(
-                        &file,
-                        Sending::Answered {
-                            map: map.as_deref(),
-                            yes: true,
-                            replace: false,
-                        },
-                        import,
-                    )
-                    .await?,
-                );
+            if let Some(map) = self.held.get(&(index, file.name.clone())) {
+                let attempt = Sending::Answered {
+                    map: map.as_deref(),
+                    yes: true,
+                    replace: false,
+                };
+                answers.push(self.send(&file, attempt, import).await?);
             }
         }
         Ok(answers)
@@ -214,7 +243,7 @@ impl<'c> Batch<'c> {
     /// Sends a file, and asks about it if it is a table that the node is not sure of.
     async fn ask_and_send(
         &mut self,
-        place: usize,
+        index: usize,
         file: &InputFile,
         import: Option<&str>,
     ) -> Done<ImportedJson> {
@@ -229,28 +258,15 @@ impl<'c> Batch<'c> {
                     "table-unsure"
                 };
                 notice(msg!(id, file = &file.name));
-                let preview =
-                    async |map: String| match self.send(file, Sending::Preview(&map), None).await {
-                        Err(ending) => table_map::of_refusal(&ending).ok_or(ending),
-                        // A file that is no table has no rows to show.
-                        Ok(_) => Ok(Understood {
-                            map,
-                            ..Understood::default()
-                        }),
-                    };
+                let preview = async |map: String| self.preview_with_map(file, map).await;
                 map = Some(table_map::ask(table, preview).await?);
 
-                answer = self
-                    .send(
-                        file,
-                        Sending::Answered {
-                            map: map.as_deref(),
-                            yes: self.args.yes,
-                            replace: false,
-                        },
-                        import,
-                    )
-                    .await;
+                let attempt = Sending::Answered {
+                    map: map.as_deref(),
+                    yes: self.args.yes,
+                    replace: false,
+                };
+                answer = self.send(file, attempt, import).await;
 
                 // The person has just seen the rows.
                 if !is_json()
@@ -267,50 +283,58 @@ impl<'c> Batch<'c> {
             && failure.id == IMPORT_CONTRADICTS
             && asking::has_terminal()
         {
-            remark_line(&failure.two_lines(lang()).0);
+            let (problem, _) = failure.two_lines(lang());
+            remark_line(&problem);
             if !asking::ask_yes_no("import-replace-ask").await? {
                 return Err(CliError::failed(Code::Declined, "cli-not-confirmed"));
             }
 
-            answer = self
-                .send(
-                    file,
-                    Sending::Answered {
-                        map: map.as_deref(),
-                        yes: false,
-                        replace: true,
-                    },
-                    import,
-                )
-                .await;
+            let attempt = Sending::Answered {
+                map: map.as_deref(),
+                yes: false,
+                replace: true,
+            };
+            answer = self.send(file, attempt, import).await;
         }
 
         let answer = answer?;
         if !answer.held_back.is_empty() {
-            self.held.insert((place, file.name.clone()), map);
+            self.held.insert((index, file.name.clone()), map);
         }
         Ok(answer)
     }
 
-    /// Sends one file to the node and returns the result. `import` is the import that the file
-    /// belongs to.
-    async fn send(
+    /// Returns how the node reads a table with this map, without importing it.
+    async fn preview_with_map(&self, file: &InputFile, map: String) -> Done<Understood> {
+        match self.send(file, Sending::Preview(&map), None).await {
+            // The node returns a preview as a refusal that carries the table.
+            Err(error) => table_map::of_refusal(&error).ok_or(error),
+            // A file that is not a table has no rows to show.
+            Ok(_) => Ok(Understood {
+                map,
+                ..Understood::default()
+            }),
+        }
+    }
+
+    /// Builds the request for one file. `import` is the id of the import that the file belongs to.
+    fn build_request(
         &self,
         file: &InputFile,
         sending: Sending<'_>,
         import: Option<&str>,
-    ) -> Done<ImportedJson> {
-        let Self { session, args, .. } = self;
-        let (answered, ask, dry_run, yes) = match sending {
+    ) -> Done<ImportFile> {
+        let args = self.args;
+        let (confirmed_map, ask, dry_run, yes) = match sending {
             Sending::First => (None, args.ask, args.dry_run, args.yes),
             Sending::Preview(map) => (Some(map), true, true, false),
             Sending::Answered { map, yes, .. } => (map, false, args.dry_run, yes),
         };
-        let given = args.map.as_deref().map(table_map::text).transpose()?;
+        let map_from_file = args.map.as_deref().map(table_map::text).transpose()?;
         let replace = matches!(sending, Sending::Answered { replace: true, .. });
 
         // A map from the person's answers already names the kind.
-        let kind = if answered.is_some() {
+        let kind = if confirmed_map.is_some() {
             None
         } else {
             args.kind.as_ref()
@@ -326,40 +350,53 @@ impl<'c> Batch<'c> {
         .name(&file.name)
         .format(args.format.as_ref())
         .kind(kind)
-        .map(answered.or(given.as_deref()))
+        .map(confirmed_map.or(map_from_file.as_deref()))
         .about(args.about.as_ref())
         .number(args.number.as_ref())
         .import(import);
+        Ok(request)
+    }
 
-        let upload = async |body| {
-            answers::read(
-                &session
-                    .client
-                    .upload(request.to_call().untyped(), body)
-                    .await
-                    .explained(session)?,
-            )
-        };
+    /// Sends one file to the node and returns the result.
+    async fn send(
+        &self,
+        file: &InputFile,
+        sending: Sending<'_>,
+        import: Option<&str>,
+    ) -> Done<ImportedJson> {
+        let Self { session, args, .. } = self;
+        let request = self.build_request(file, sending, import)?;
 
-        let path = match &file.content {
-            Content::OnDisk(path) => path,
-            Content::Unpacked(bytes) => return upload(Body::whole(bytes.clone())).await,
+        match &file.content {
+            Content::OnDisk(path) => self.upload_from_disk(&request, path).await,
+            Content::Unpacked(bytes) => self.upload(&request, Body::whole(bytes.clone())).await,
             Content::Mail(survey) => {
-                return send_survey(&session.client, &file.name, survey, import, args.dry_run)
+                send_survey(&session.client, &file.name, survey, import, args.dry_run)
                     .await
-                    .explained(session);
+                    .explained(session)
             }
-            Content::Stopped(why) => return Err(Failure::stopped(*why, &file.name).into()),
-            Content::LeftOut(what) => {
-                return Err(CliError::failed(
-                    Code::Invalid,
-                    msg!(UNKNOWN, looks_like = what.as_str()),
-                ));
-            }
-        };
+            Content::Stopped(why) => Err(Failure::stopped(*why, &file.name).into()),
+            Content::LeftOut(format) => Err(CliError::failed(
+                Code::Invalid,
+                msg!(UNKNOWN, looks_like = format.as_str()),
+            )),
+        }
+    }
+
+    async fn upload(&self, request: &ImportFile, body: Body) -> Done<ImportedJson> {
+        let call = request.to_call().untyped();
+        let answer = self.session.client.upload(call, body).await;
+        answers::read(&answer.explained(self.session)?)
+    }
+
+    /// Streams a file to the node, and shows the progress.
+    async fn upload_from_disk(
+        &self,
+        request: &ImportFile,
+        path: &std::path::Path,
+    ) -> Done<ImportedJson> {
         let file = File::open(path).await.at_path(path)?;
         let size = file.metadata().await.at_path(path)?.len();
-
         if size > FILE_MAX_BYTES {
             let message = msg!(
                 "cli-file-too-large",
@@ -369,16 +406,24 @@ impl<'c> Batch<'c> {
             return Err(CliError::failed(Code::TooLarge, message));
         }
 
-        let reading = Arc::new(Reading::default());
-        let call = upload(body(file, Arc::clone(&reading)));
-        let answer = with_progress(call, &reading.sent, size).await;
+        let progress = Arc::new(Reading::default());
+        let call = self.upload(request, body(file, Arc::clone(&progress)));
+        let answer = with_progress(call, &progress.sent, size).await;
 
         // A read error aborts the request. Report it as the file's error, since the node is not at
         // fault.
-        reading
-            .failed
-            .get()
-            .map_or(answer, |error| Err(CliError::file(path, error)))
+        match progress.failed.get() {
+            Some(error) => Err(CliError::file(path, error)),
+            None => answer,
+        }
+    }
+}
+
+/// The state to report for a file that was not imported. A picture is recognised, though not read.
+fn unread_state(file: &InputFile) -> ImportedFileState {
+    match file.content {
+        Content::LeftOut(LooksLike::Picture) => ImportedFileState::Known,
+        _ => ImportedFileState::Unknown,
     }
 }
 
@@ -389,23 +434,24 @@ struct Reading {
     failed: OnceLock<io::Error>,
 }
 
-fn body(file: File, reading: Arc<Reading>) -> Body {
-    let pieces = stream::unfold((file, reading), |(mut file, reading)| async move {
-        let mut piece = vec![0; PIECE_BYTES];
-        match file.read(&mut piece).await {
+/// Makes a request body that reads the file in chunks and updates `progress`.
+fn body(file: File, progress: Arc<Reading>) -> Body {
+    let chunks = stream::unfold((file, progress), |(mut file, progress)| async move {
+        let mut chunk = vec![0; PIECE_BYTES];
+        match file.read(&mut chunk).await {
             Ok(0) => None,
             Ok(read) => {
-                piece.truncate(read);
-                reading.sent.fetch_add(read as u64, Ordering::Relaxed);
-                Some((Ok(Frame::data(piece.into())), (file, reading)))
+                chunk.truncate(read);
+                progress.sent.fetch_add(read as u64, Ordering::Relaxed);
+                Some((Ok(Frame::data(chunk.into())), (file, progress)))
             }
             Err(error) => {
-                let kind = reading.failed.get_or_init(|| error).kind();
-                Some((Err(kind.into()), (file, reading)))
+                let kind = progress.failed.get_or_init(|| error).kind();
+                Some((Err(kind.into()), (file, progress)))
             }
         }
     });
-    Body::Raw(StreamBody::new(pieces).boxed_unsync())
+    Body::Raw(StreamBody::new(chunks).boxed_unsync())
 }
 
 #[derive(Args)]
@@ -432,7 +478,8 @@ pub struct ImportArgs {
     pub dry_run: bool,
     #[arg(long)]
     pub strict: bool,
-    #[arg(long, value_name = "IMPORT", conflicts_with_all = ["file", "me", "format", "kind", "dry_run"])]
+    #[arg(long, value_name = "IMPORT")]
+    #[arg(conflicts_with_all = ["file", "me", "format", "kind", "dry_run"])]
     pub undo: Option<String>,
     #[arg(long, short)]
     pub yes: bool,

@@ -32,29 +32,28 @@ pub struct ExportArgs {
     kind: Option<String>,
 }
 
+/// Exports in the format that `--format` names, or else the extension of `--to`.
 pub async fn export(session: &Session, args: ExportArgs) -> Done {
     let extension = args
         .to
         .as_ref()
         .and_then(|to| to.extension())
         .unwrap_or_default();
-    if args
-        .format
-        .as_ref()
-        .map_or(extension.eq_ignore_ascii_case(ZIP_FORMAT), |word| {
-            word == ZIP_FORMAT
-        })
-    {
+    let is_zip = match &args.format {
+        Some(name) => name == ZIP_FORMAT,
+        None => extension.eq_ignore_ascii_case(ZIP_FORMAT),
+    };
+    if is_zip {
         return write_archive(session, args.kind.as_deref(), args.to).await;
     }
 
-    let is_meant = |(word, format): &(&str, ExportFormat)| match &args.format {
-        Some(given) => given == word,
+    let is_requested = |(name, format): &(&str, ExportFormat)| match &args.format {
+        Some(given) => given == name,
         None => extension.eq_ignore_ascii_case(format.file().0),
     };
     let (_, format) = ExportFormat::ALL
         .into_iter()
-        .find(is_meant)
+        .find(is_requested)
         .unwrap_or_default();
     if format == ExportFormat::Csv && args.kind.is_none() {
         return Err(CliError::usage("export-needs-kind"));
@@ -63,20 +62,20 @@ pub async fn export(session: &Session, args: ExportArgs) -> Done {
     let request = ExportRecords::new().kind(args.kind.as_deref().or(format.kind()));
     let mut pages = session.pages(request, &PagingArgs::default());
     let Some(to) = args.to else {
-        let failed = |error: io::Error| match error.kind() {
+        let write_error = |error: io::Error| match error.kind() {
             io::ErrorKind::BrokenPipe => CliError::PipeClosed,
             _ => error.into(),
         };
-        let records = write_document(format, &mut pages, &mut io::stdout(), failed).await?;
+        let records = write_document(format, &mut pages, &mut io::stdout(), write_error).await?;
         say_if_nothing(records);
         return Ok(());
     };
 
-    let failed = |error| CliError::file(&to, &error);
+    let write_error = |error| CliError::file(&to, &error);
     let mut out = BufWriter::new(NewFile::begin(&to, ExistingFile::Kept)?);
-    let records = write_document(format, &mut pages, &mut out, failed).await?;
+    let records = write_document(format, &mut pages, &mut out, write_error).await?;
     out.into_inner()
-        .map_err(|error| failed(error.into_error()))?
+        .map_err(|error| write_error(error.into_error()))?
         .finish()?;
     say_written(&to, records, None)
 }
@@ -129,12 +128,8 @@ async fn write_archive(session: &Session, kind: Option<&str>, to: Option<PathBuf
 }
 
 fn format_parser() -> PossibleValuesParser {
-    PossibleValuesParser::new(
-        ExportFormat::ALL
-            .map(|format| format.0)
-            .into_iter()
-            .chain([ZIP_FORMAT]),
-    )
+    let names = ExportFormat::ALL.map(|(name, _)| name);
+    PossibleValuesParser::new(names.into_iter().chain([ZIP_FORMAT]))
 }
 
 /// Writes the document, and returns the number of records.
@@ -142,16 +137,16 @@ async fn write_document(
     format: ExportFormat,
     pages: &mut Pages<'_, ExportedJson>,
     out: &mut impl Write,
-    failed: impl Fn(io::Error) -> CliError,
+    write_error: impl Fn(io::Error) -> CliError,
 ) -> Done<u64> {
     let mut items = pages.next().await?.unwrap_or_default();
-    let mut document =
-        Document::begin(out, format, &safe_text(&pages.about()["exported"])).map_err(&failed)?;
+    let mut document = Document::begin(out, format, &safe_text(&pages.about()["exported"]))
+        .map_err(&write_error)?;
     let mut has_originals = false;
     loop {
         for item in &items {
             has_originals |= original_of(item).is_some();
-            if !document.add(item).map_err(&failed)? {
+            if !document.add(item).map_err(&write_error)? {
                 notice(msg!(
                     "export-no-day",
                     path = answers::read::<ExportedJson>(item)?.record
@@ -171,5 +166,7 @@ async fn write_document(
     if has_originals && format == ExportFormat::Json {
         remark("files-not-exported");
     }
-    Ok(document.end().map_err(failed)?.1)
+
+    let (_, record_count) = document.end().map_err(write_error)?;
+    Ok(record_count)
 }

@@ -41,13 +41,9 @@ pub fn show(args: &ImportArgs) -> Done {
         named
     };
 
-    end_if_json(&Items::from_iter(exports.iter().map(|export| {
-        let steps = Messages::of(Lang::English).text(format!("import-how-{export}"));
-        StepsJson {
-            export,
-            steps: steps.lines().map(str::to_owned).collect(),
-        }
-    })))?;
+    let all_steps: Items<_> = exports.iter().map(|export| english_steps(export)).collect();
+    end_if_json(&all_steps)?;
+
     for export in &exports {
         say(format!("import-from-{export}"))?;
         for (number, step) in (1..).zip(translate(format!("import-how-{export}")).lines()) {
@@ -56,4 +52,12 @@ pub fn show(args: &ImportArgs) -> Done {
         print("")?;
     }
     say("import-then")
+}
+
+fn english_steps(export: &str) -> StepsJson<'_> {
+    let steps = Messages::of(Lang::English).text(format!("import-how-{export}"));
+    StepsJson {
+        export,
+        steps: steps.lines().map(str::to_owned).collect(),
+    }
 }

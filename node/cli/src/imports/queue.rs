@@ -21,6 +21,7 @@ pub struct FileQueue {
 }
 
 impl FileQueue {
+    /// Lists the files at and below these paths. Each is opened only when its turn comes.
     pub fn behind(paths: &[PathBuf]) -> Self {
         let read_bytes = Arc::default();
         let mut size_bytes = 0;
@@ -31,18 +32,15 @@ impl FileQueue {
             size_bytes += files
                 .iter()
                 .flat_map(|file| fs::metadata(&file.path))
-                .map(|about| about.len())
+                .map(|metadata| metadata.len())
                 .sum::<u64>();
-            let read = Arc::clone(&read_bytes);
+
+            let counter = Arc::clone(&read_bytes);
             let opener = opener.clone();
-            opened.push(with_mails_joined(
-                Box::new(
-                    files
-                        .into_iter()
-                        .flat_map(move |file| file.open(&opener, &read)),
-                ),
-                last_part(path),
-            ));
+            let contents = files
+                .into_iter()
+                .flat_map(move |file| file.open(&opener, &counter));
+            opened.push(with_mails_joined(Box::new(contents), last_part(path)));
         }
 
         Self {
@@ -55,18 +53,21 @@ impl FileQueue {
     /// The next file. Reading mail may take minutes, so it shows its progress and can be
     /// interrupted.
     pub async fn next(&mut self) -> Done<Option<InputFile>> {
-        let Some(mut rest) = self.rest.take() else {
+        let Some(mut remaining) = self.rest.take() else {
             return Ok(None);
         };
-        let read = spawn_blocking(move || (rest.next(), rest));
-        let read = async { read.await.map_err(CliError::internal) };
-        let (found, rest) = with_progress(read, &self.read_bytes, self.size_bytes).await?;
-        self.rest = Some(rest);
-        Ok(found)
+
+        // The iterator moves to a blocking thread and back.
+        let task = spawn_blocking(move || (remaining.next(), remaining));
+        let opening = async { task.await.map_err(CliError::internal) };
+        let (file, remaining) = with_progress(opening, &self.read_bytes, self.size_bytes).await?;
+
+        self.rest = Some(remaining);
+        Ok(file)
     }
 }
 
-/// Joins the one-message files of a Maildir into one mailbox, which comes last.
+/// Joins the one-message files of a Maildir into one mail survey, which comes last.
 fn with_mails_joined(mut files: Opened, name: String) -> impl Iterator<Item = InputFile> {
     let mut mails: Option<Survey> = None;
     std::iter::from_fn(move || {

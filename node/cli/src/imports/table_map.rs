@@ -37,8 +37,8 @@ pub fn text(path: &Path) -> Done<String> {
 }
 
 /// How the node understood a table, if that is why it did not import it.
-pub fn of_refusal(ending: &CliError) -> Option<Understood> {
-    let CliError::Failed(failure) = ending else {
+pub fn of_refusal(error: &CliError) -> Option<Understood> {
+    let CliError::Failed(failure) = error else {
         return None;
     };
     serde_json::from_value(failure.table.clone()?).ok()
@@ -49,30 +49,28 @@ pub fn of_refusal(ending: &CliError) -> Option<Understood> {
 fn cells(table: &Understood) -> String {
     const ROWS: usize = 3;
     const CELL_MAX: usize = 22;
-    let cut = |cell: &String| cut_off(cell, CELL_MAX);
+    let truncate_cell = |cell: &String| cut_off(cell, CELL_MAX);
     let mut headers = vec![
         translate("table-head-number"),
         translate("table-head-title"),
     ];
     headers.extend((1..=ROWS).map(|row| translate(msg!("table-head-row", number = row))));
-    let columns = table
-        .columns
-        .iter()
-        .enumerate()
-        .filter(|(_, column)| column.holds != "nothing" || !column.values.is_empty());
 
-    let rows = columns.map(|(index, column)| {
-        let cells = (0..ROWS).map(|row| column.cells.get(row).map(cut).unwrap_or_default());
-        [(index + 1).to_string(), cut(&column.title)]
-            .into_iter()
-            .chain(cells)
-            .collect()
-    });
-    format!(
-        "{}\n{}",
-        translate("table-cells"),
-        draw(Table::of(headers, rows.collect()))
-    )
+    let mut rows = Vec::new();
+    for (index, column) in table.columns.iter().enumerate() {
+        if column.holds == "nothing" && column.values.is_empty() {
+            continue;
+        }
+
+        let mut cells = vec![(index + 1).to_string(), truncate_cell(&column.title)];
+        for row in 0..ROWS {
+            cells.push(column.cells.get(row).map(truncate_cell).unwrap_or_default());
+        }
+        rows.push(cells);
+    }
+
+    let rendered = draw(Table::of(headers, rows));
+    format!("{}\n{rendered}", translate("table-cells"))
 }
 
 /// The first payments or the totals of the readings, below the sentence `heading`. It is empty if
@@ -88,14 +86,14 @@ pub fn preview(table: &Understood, heading: &str) -> String {
         return String::new();
     }
 
-    let row = |payment| {
+    let mut rows = Vec::new();
+    for payment in &table.rows {
         let parts = imports::in_words(payment, lang());
-        format!(
-            "  {}",
-            parts.into_iter().filter(|part| !part.is_empty()).join(", ")
-        )
-    };
-    let rows = table.rows.iter().map(row).join("\n");
+        let line = parts.into_iter().filter(|part| !part.is_empty()).join(", ");
+        rows.push(format!("  {line}"));
+    }
+
+    let rows = rows.join("\n");
     format!(
         "{}\n{rows}\n{}",
         translate(heading),
@@ -119,50 +117,48 @@ pub fn explain(table: &Understood) {
 }
 
 /// Asks about what is uncertain, previews the rows, and returns the map that the person confirmed.
-/// `read` makes the node read the file with a map, without importing it.
+/// `reread` makes the node read the file with a map, without importing it.
 pub async fn ask(
     mut table: Understood,
-    read: impl AsyncFn(String) -> Done<Understood>,
+    reread: impl AsyncFn(String) -> Done<Understood>,
 ) -> Done<String> {
     note(&cells(&table));
     if !table.unsure.is_empty() && table.has_preview() {
         note(&format!("\n{}", preview(&table, "table-guess")));
     }
 
-    let mut open: BTreeSet<Topic> = table.unsure.iter().copied().collect();
-    if open.is_empty() && !table.has_preview() {
-        open.extend(Topic::iter());
+    let mut unanswered: BTreeSet<Topic> = table.unsure.iter().copied().collect();
+    if unanswered.is_empty() && !table.has_preview() {
+        unanswered.extend(Topic::iter());
     }
 
     // A guess that the person has not been asked about is not offered as the default.
-    let mut guessed = open.clone();
-    let mut misfits = 0;
+    let mut guessed = unanswered.clone();
+    let mut failed_answers = 0;
     loop {
-        while let Some(topic) = open.pop_first() {
-            let all = imports::questions(&table, lang());
-            let Some(question) = all.iter().find(|question| question.topic == topic) else {
+        while let Some(topic) = unanswered.pop_first() {
+            let questions = imports::questions(&table, lang());
+            let Some(question) = questions.iter().find(|question| question.topic == topic) else {
                 continue;
             };
 
-            let answers = choose(question, guessed.remove(&topic)).await?;
+            let is_guess = guessed.remove(&topic);
+            let answers = choose(question, is_guess).await?;
+            let answers = answers.iter().map(String::as_str).collect_vec();
+
             let mut map = map_of(&table);
-            imports::answer(
-                &table,
-                &mut map,
-                topic,
-                &answers.iter().map(String::as_str).collect_vec(),
-            );
-            table = read(TableMap::to_text(&map, &[])).await?;
+            imports::answer(&table, &mut map, topic, &answers);
+            table = reread(TableMap::to_text(&map, &[])).await?;
 
             if table.unsure.contains(&topic) {
-                misfits += 1;
-                if misfits == MISFITS_MAX {
+                failed_answers += 1;
+                if failed_answers == MISFITS_MAX {
                     return Err(CliError::failed(Code::Invalid, "cli-table-unreadable"));
                 }
                 notice("table-does-not-fit");
             }
 
-            open.extend(&table.unsure);
+            unanswered.extend(&table.unsure);
             guessed.extend(&table.unsure);
         }
 
@@ -176,93 +172,110 @@ pub async fn ask(
         }
 
         note(&format!("\n{}", preview(&table, "table-would-come")));
-        loop {
-            match asking::line(format!("{} ", translate("table-confirm")))
-                .await?
-                .trim()
-                .to_lowercase()
-                .as_str()
-            {
-                "y" | "yes" | "o" | "oui" => return Ok(map.to_text(&[])),
-                "" | "n" | "no" | "non" => {
-                    return Err(CliError::failed(Code::Declined, "cli-not-confirmed"));
-                }
-                "c" | "change" | "corriger" => break open.extend(Topic::iter()),
-                _ => {}
-            }
+        match ask_for_verdict().await? {
+            Verdict::Accept => return Ok(map.to_text(&[])),
+            Verdict::Reject => return Err(CliError::failed(Code::Declined, "cli-not-confirmed")),
+            Verdict::Change => unanswered.extend(Topic::iter()),
         }
     }
 }
 
-/// Asks one question until the answer is among its options. A column is typed as its number in the
-/// file.
-async fn choose(question: &Question, is_guess: bool) -> Done<Vec<String>> {
-    let numbered = question
-        .options
-        .iter()
-        .zip(1..)
-        .map(|((value, label), place): (_, usize)| {
-            (
-                if question.is_column() {
-                    value.clone()
-                } else {
-                    place.to_string()
-                },
-                value,
-                label,
-            )
+/// What the person says to the previewed rows.
+enum Verdict {
+    Accept,
+    Reject,
+    Change,
+}
+
+async fn ask_for_verdict() -> Done<Verdict> {
+    loop {
+        let answer = asking::line(format!("{} ", translate("table-confirm"))).await?;
+        match answer.trim().to_lowercase().as_str() {
+            "y" | "yes" | "o" | "oui" => return Ok(Verdict::Accept),
+            "" | "n" | "no" | "non" => return Ok(Verdict::Reject),
+            "c" | "change" | "corriger" => return Ok(Verdict::Change),
+            _ => {}
+        }
+    }
+}
+
+/// An option of a question, with the number that selects it.
+struct NumberedOption<'a> {
+    number: String,
+    value: &'a String,
+    label: &'a str,
+}
+
+/// Numbers the options from 1. A column has its number in the file instead.
+fn number_options(question: &Question) -> Vec<NumberedOption<'_>> {
+    let mut options = Vec::new();
+    for (index, (value, label)) in question.options.iter().enumerate() {
+        let number = if question.is_column() {
+            value.clone()
+        } else {
+            (index + 1).to_string()
+        };
+        options.push(NumberedOption {
+            number,
+            value,
+            label,
         });
-    let numbered = numbered.collect_vec();
+    }
+    options
+}
+
+/// Returns the values of the options whose numbers were typed, or `None` if one is unknown.
+fn parse_selection(typed: &str, options: &[NumberedOption<'_>]) -> Option<Vec<String>> {
+    let mut values = Vec::new();
+    for number in typed.split([' ', ',']).filter(|word| !word.is_empty()) {
+        let option = options.iter().find(|option| option.number == number)?;
+        values.push(option.value.clone());
+    }
+    Some(values)
+}
+
+/// Asks one question until the answer is among its options, and returns the chosen values.
+async fn choose(question: &Question, is_guess: bool) -> Done<Vec<String>> {
+    let options = number_options(question);
     note(&format!("\n{}", question.text));
-    numbered
-        .iter()
-        .for_each(|(number, _, label)| note(&format!("  {number:>2}  {label}")));
-    let is_several = question.topic == Topic::Out;
-    let chosen = numbered
-        .iter()
-        .filter(|(_, value, _)| question.chosen.contains(value));
-    let chosen = chosen.map(|(number, ..)| number.as_str()).join(" ");
+    for option in &options {
+        note(&format!("  {:>2}  {}", option.number, option.label));
+    }
+
     let default = if is_guess && !question.is_column() {
-        ""
+        String::new()
     } else {
-        &chosen
+        options
+            .iter()
+            .filter(|option| question.chosen.contains(option.value))
+            .map(|option| &option.number)
+            .join(" ")
     };
-    let prompt = translate(if is_several {
-        "table-type-numbers"
-    } else {
-        "table-type-number"
-    });
     let hint = if default.is_empty() {
         String::new()
     } else {
         format!(" [{default}]")
     };
+    let allows_several = question.topic == Topic::Out;
+    let prompt = translate(if allows_several {
+        "table-type-numbers"
+    } else {
+        "table-type-number"
+    });
 
     loop {
-        let typed = asking::line(format!("{prompt}{hint}{}", translate("label-colon"))).await?;
-        let typed = if typed.trim().is_empty() {
-            default
+        let line = asking::line(format!("{prompt}{hint}{}", translate("label-colon"))).await?;
+        let typed = if line.trim().is_empty() {
+            default.as_str()
         } else {
-            typed.trim()
+            line.trim()
         };
-        if is_several && typed == "0" {
+        if allows_several && typed == "0" {
             return Ok(Vec::new());
         }
 
-        let of = |word: &str| {
-            numbered
-                .iter()
-                .find(|(number, ..)| number == word)
-                .map(|(_, value, _)| (*value).clone())
-        };
-        let values: Option<Vec<_>> = typed
-            .split([' ', ','])
-            .filter(|word| !word.is_empty())
-            .map(of)
-            .collect();
-        if let Some(values) =
-            values.filter(|values| values.len() == 1 || is_several && !values.is_empty())
-        {
+        let values = parse_selection(typed, &options).unwrap_or_default();
+        if values.len() == 1 || (allows_several && values.len() > 1) {
             return Ok(values);
         }
     }

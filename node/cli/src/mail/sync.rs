@@ -1,4 +1,4 @@
-//! The command `mail sync`, which reads the mailboxes at once and says what came.
+//! The command `mail sync`, which reads the mail accounts now and prints what was new.
 
 use allod_api::{Items, MailNewJson, MailSyncedJson, SyncMail};
 use allod_client::IMPORT_DEADLINE;
@@ -15,50 +15,48 @@ pub struct SyncArgs {
 }
 
 pub async fn sync(session: &Session, args: SyncArgs) -> Done {
-    let answer = session
-        .json_within(
-            SyncMail {
-                mailbox: args.address,
-            },
-            IMPORT_DEADLINE,
-        )
-        .await?;
-    let Items { items: all, .. } = json_or(&answer)?;
-    if all.is_empty() {
+    let request = SyncMail {
+        mailbox: args.address,
+    };
+    let answer = session.json_within(request, IMPORT_DEADLINE).await?;
+    let accounts: Items<MailSyncedJson> = json_or(&answer)?;
+    if accounts.items.is_empty() {
         return say("reading-no-mailbox");
     }
+    accounts.items.into_iter().try_for_each(print_synced)
+}
 
-    for MailSyncedJson {
-        mailbox,
-        new,
-        skipped,
-    } in all
-    {
-        let MailNewJson {
-            mails,
-            companies,
-            documents,
-            replies,
-        } = new;
-        let facts = facts!(mailbox, mails, companies, documents, replies);
-        say(msg!(
-            if new == MailNewJson::default() {
-                "reading-nothing"
-            } else {
-                "reading-new"
-            },
-            ..facts
-        ))?;
+/// Prints what was new in one account, and what was skipped.
+fn print_synced(synced: MailSyncedJson) -> Done {
+    let MailNewJson {
+        mails,
+        companies,
+        documents,
+        replies,
+    } = synced.new;
+    let facts = facts!(
+        mailbox = synced.mailbox,
+        mails,
+        companies,
+        documents,
+        replies
+    );
+    let id = if synced.new == MailNewJson::default() {
+        "reading-nothing"
+    } else {
+        "reading-new"
+    };
+    say(msg!(id, ..facts))?;
 
-        let hints = [
-            ("reading-companies", companies > 0),
-            ("reading-documents", documents > 0),
-            ("reading-replies", replies > 0),
-        ];
-        print_lines(translate_those(&hints, &facts))?;
-        for one in skipped {
-            say(msg!(one.why.message(), where = one.place))?;
-        }
+    let hints = [
+        ("reading-companies", companies > 0),
+        ("reading-documents", documents > 0),
+        ("reading-replies", replies > 0),
+    ];
+    print_lines(translate_those(&hints, &facts))?;
+
+    for skipped in synced.skipped {
+        say(msg!(skipped.why.message(), where = skipped.place))?;
     }
     Ok(())
 }

@@ -11,6 +11,7 @@ use crate::terminal::{
     screen::{end_if_json, is_json, print, say, translate},
 };
 
+/// Opens the node's page in the browser, or prints its link.
 pub async fn open(session: &Session, args: arguments::Open) -> Done {
     let url = match session.client.call(OpenPage::new()).await {
         Ok(opened) => opened.url,
@@ -30,6 +31,7 @@ pub async fn open(session: &Session, args: arguments::Open) -> Done {
         None => url,
     };
     end_if_json(&OpenedJson { url: url.clone() })?;
+
     if args.print || !desktop::browse(&url) {
         tell(&args, "open-no-browser");
         print(&url)?;
@@ -43,11 +45,11 @@ pub async fn open(session: &Session, args: arguments::Open) -> Done {
 }
 
 /// Shows a failure as a notification, since a start from the menu has no terminal.
-fn tell(args: &arguments::Open, line: &str) {
+fn tell(args: &arguments::Open, message_id: &str) {
     if !args.print && !is_json() && !io::stderr().is_terminal() {
         let _ = desktop::notification::Notification::show(
             &translate("cli-open-failed"),
-            &translate(line),
+            &translate(message_id),
             None,
         );
     }

@@ -60,6 +60,7 @@ struct StartedJson {
     vault: Word<VaultState>,
 }
 
+/// Starts the node unless it runs, and unlocks it unless `--locked` is given.
 pub async fn start(session: &Session, args: StartArgs) -> Done {
     let stop = stop_command(&session.home);
     let listen = args
@@ -123,14 +124,15 @@ async fn start_unless_running(session: &Session, options: &[String]) -> Done<boo
 
     // Without a finished home, the node would wait for a browser to create one.
     if init::is_half_made(&session.home) {
-        return Err(Failure::from(NodeRefusal::HomeHalfMade {
+        let refusal = NodeRefusal::HomeHalfMade {
             home: shown(&session.home),
-        })
-        .into());
+        };
+        return Err(Failure::from(refusal).into());
     }
     Settings::load(&session.home)?;
 
-    match background::start_locked_node(&session.home, options, open_log(&session.home)?).await {
+    let log = open_log(&session.home)?;
+    match background::start_locked_node(&session.home, options, log).await {
         Ok(_) => Ok(true),
         Err(error) if is_taken(&error) && answers_soon(session).await => Ok(false),
         Err(error) => Err(error),
@@ -142,8 +144,9 @@ fn is_taken(error: &CliError) -> bool {
     matches!(error, CliError::Failed(failure) if failure.id == "node-already-running")
 }
 
+/// Waits until the node answers. Returns whether it did in time.
 async fn answers_soon(session: &Session) -> bool {
-    let answers = async {
+    let poll = async {
         while session
             .client
             .call(ShowStatus::new().brief(true))
@@ -153,7 +156,7 @@ async fn answers_soon(session: &Session) -> bool {
             sleep(POLL_EVERY).await;
         }
     };
-    timeout(OTHER_START_WITHIN, answers).await.is_ok()
+    timeout(OTHER_START_WITHIN, poll).await.is_ok()
 }
 
 /// Unlocks the node unless it is to stay locked, and returns its status.

@@ -38,21 +38,20 @@ impl<'a> Pictures<'a> {
         Ok(Self { code, png, svg })
     }
 
-    /// Prints whole lines, and then names the files. Without files it draws the code, or says
-    /// `too_small`.
-    pub fn show(&self, mut said: String, too_small: &str) -> Done {
+    /// Prints `caption`, which ends with a line break, and then names the files. Without files it
+    /// draws the code beside the caption, or prints the message `too_small` if that does not fit.
+    pub fn show(&self, mut caption: String, too_small: &str) -> Done {
         let code = &self.code;
         for file in [self.png, self.svg].into_iter().flatten() {
-            said.extend([
-                &translate(msg!("invite-picture", file = file.display())),
-                "\n",
-            ]);
+            caption += &translate(msg!("invite-picture", file = file.display()));
+            caption.push('\n');
         }
+
         if self.png.is_some() || self.svg.is_some() || is_accessible() {
-            return print_bytes(said.as_bytes());
+            return print_bytes(caption.as_bytes());
         }
         let Some((columns, rows)) = terminal_size::terminal_size_of(io::stdout()) else {
-            return print_bytes(said.as_bytes());
+            return print_bytes(caption.as_bytes());
         };
 
         let columns = usize::from(columns.0.max(1));
@@ -65,19 +64,25 @@ impl<'a> Pictures<'a> {
             qr::Paint::Plain
         };
 
-        // The text below the code and the cursor's line need rows too.
-        let below = 1 + said
+        // The code goes above the caption if both fit with the cursor's line. Otherwise it goes
+        // below, and the caption may scroll away.
+        let caption_rows: usize = caption
             .lines()
             .map(|line| line.width().div_ceil(columns).max(1))
-            .sum::<usize>();
-        let is_whole = |margin, below| code.fits(margin, columns, rows.saturating_sub(below));
-        let margins = [qr::Margin::Standard, qr::Margin::Narrow];
-        if let Some(margin) = margins.into_iter().find(|margin| is_whole(*margin, below)) {
-            print_bytes(format!("{}{said}", code.terminal(margin, paint)).as_bytes())
-        } else if let Some(margin) = margins.into_iter().find(|margin| is_whole(*margin, 1)) {
-            print_bytes(format!("{said}{}", code.terminal(margin, paint)).as_bytes())
+            .sum();
+        let fitting_margin = |rows_below: usize| {
+            let free_rows = rows.saturating_sub(rows_below);
+            [qr::Margin::Standard, qr::Margin::Narrow]
+                .into_iter()
+                .find(|margin| code.fits(*margin, columns, free_rows))
+        };
+
+        if let Some(margin) = fitting_margin(caption_rows + 1) {
+            print_bytes(format!("{}{caption}", code.terminal(margin, paint)).as_bytes())
+        } else if let Some(margin) = fitting_margin(1) {
+            print_bytes(format!("{caption}{}", code.terminal(margin, paint)).as_bytes())
         } else {
-            print_bytes(said.as_bytes())?;
+            print_bytes(caption.as_bytes())?;
             say(too_small)
         }
     }

@@ -23,17 +23,20 @@ pub fn calls_itself(peer: &PeerJson) -> String {
     if let Some(checked) = domain_sentence(peer.domain_to_show()) {
         return format!("{}. {checked}", own_name(peer));
     }
-    match own_name(peer) {
-        name if name.is_empty() => name,
-        name => translate(msg!("calls-itself", name)),
+
+    let name = own_name(peer);
+    if name.is_empty() {
+        return name;
     }
+    translate(msg!("calls-itself", name))
 }
 
 /// Returns the result of a check, such as "Its web site is shop.example, checked today."
 fn domain_sentence(domain: Option<&DomainJson>) -> Option<String> {
     let domain = domain?;
     let day = day_in(domain.checked.timestamp(), zone());
-    let id = domain.message(day == day_in(Some(time_text::now()), zone()))?;
+    let is_today = day == day_in(Some(time_text::now()), zone());
+    let id = domain.message(is_today)?;
     Some(translate(msg!(id, site = domain.site(), day)))
 }
 
@@ -46,10 +49,11 @@ fn own_name(peer: &PeerJson) -> String {
 /// This must follow the peer's name wherever a person decides about it.
 #[must_use]
 pub fn unproven(peer: &PeerJson) -> String {
-    let name = match own_name(peer) {
-        name if name.is_empty() => safe_text(&peer.peer),
-        name => name,
-    };
+    let mut name = own_name(peer);
+    if name.is_empty() {
+        name = safe_text(&peer.peer);
+    }
+
     match domain_sentence(peer.domain_to_show()) {
         Some(checked) => format!("{} {checked}", translate(msg!("domain-name", name))),
         None => translate(msg!("unproven", name)),
@@ -110,32 +114,41 @@ pub fn last_problem(problem: Option<&ProblemJson>) -> String {
         return String::new();
     };
 
-    let words = if has_message(&problem.id) {
+    let mut text = if has_message(&problem.id) {
         translate(&problem.id)
     } else {
         problem.message.clone()
     };
-    let words = match safe_text(&problem.peer) {
-        peer if peer.is_empty() || words.is_empty() => words,
-        peer => labelled(peer, words),
-    };
-    let at = local_time(&problem.at);
-    if words.is_empty() || at.is_empty() {
-        words
-    } else {
-        format!("{words} ({at})")
+    if text.is_empty() {
+        return text;
     }
+
+    let peer = safe_text(&problem.peer);
+    if !peer.is_empty() {
+        text = labelled(peer, text);
+    }
+    let at = local_time(&problem.at);
+    if !at.is_empty() {
+        text = format!("{text} ({at})");
+    }
+    text
 }
 
-/// Prints what a peer has not heard, and what to do about it.
-pub fn say_untold(peer: &str, untold: Option<&UntoldJson>, view: Option<&PeerJson>) -> Done {
+/// Prints a revocation that has not reached the peer, if there is one, and what to do about it.
+/// With `details` it can say more about the cause.
+pub fn say_untold(peer: &str, untold: Option<&UntoldJson>, details: Option<&PeerJson>) -> Done {
     let Some(untold) = untold else { return Ok(()) };
-    let progress = Progress::of_untold(untold);
-    let progress = view.map_or(progress, |view| progress.with(view));
+
+    let mut progress = Progress::of_untold(untold);
+    let mut markets: &[String] = &[];
+    if let Some(details) = details {
+        progress = progress.with(details);
+        markets = &details.markets;
+    }
     let status = if progress.is_unreached() {
         msg!("peer-untold-away", since = untold.since)
     } else {
-        progress.of_end(peer, view.map_or(&[], |view| view.markets.as_slice()))
+        progress.of_end(peer, markets)
     };
 
     let things = if untold.everything {
@@ -153,14 +166,13 @@ pub fn say_untold(peer: &str, untold: Option<&UntoldJson>, view: Option<&PeerJso
     ))
 }
 
-/// Prints the doubts about a peer. Taking everything back is not advised once the peer has heard of
-/// that.
-pub fn say_doubts(name: &str, view: &PeerJson) -> Done {
-    let Some(day) = view.all_taken_back else {
-        return doubts::show(name, &view.doubts);
+/// Prints the doubts about a peer. Once the peer has received a sweep, another is not advised.
+pub fn say_doubts(name: &str, details: &PeerJson) -> Done {
+    let Some(day) = details.all_taken_back else {
+        return doubts::show(name, &details.doubts);
     };
 
-    for doubt in &view.doubts {
+    for doubt in &details.doubts {
         if doubt.id == "doubt-we-are-older" {
             say_with_try(msg!("older-copy", peer = name))?;
         } else {
@@ -171,18 +183,16 @@ pub fn say_doubts(name: &str, view: &PeerJson) -> Done {
 }
 
 /// Prints that a company may have lost the relationship, what that means, and what to do about it.
-pub fn say_unrecognised(view: &PeerJson) -> Done {
-    let peer = &view.peer;
-    let Some(notice) = &view.unrecognised else {
+pub fn say_unrecognised(details: &PeerJson) -> Done {
+    let peer = &details.peer;
+    let Some(notice) = &details.unrecognised else {
         return Ok(());
     };
 
-    let is_open = view.state != PeerState::Closed;
+    let is_open = details.state != PeerState::Closed;
     let title = translate(msg!("unrecognised-title", peer));
-    print(&format!(
-        "{title}. {}",
-        translate(msg!("unrecognised-why", peer, since = notice.since))
-    ))?;
+    let reason = translate(msg!("unrecognised-why", peer, since = notice.since));
+    print(&format!("{title}. {reason}"))?;
     if notice.has_loans {
         say(msg!("unrecognised-loans", peer))?;
     }

@@ -47,9 +47,12 @@ pub struct GetArgs {
     recipient: Option<String>,
 }
 
+/// Prints values of our own, or those that a peer lends to us.
 pub async fn get(session: &Session, args: GetArgs) -> Done {
-    if let Some((from, to)) = args.from.as_ref().zip(args.recipient) {
-        let request = PassOn::new(from, to)
+    if let Some(lender) = &args.from
+        && let Some(recipient) = args.recipient
+    {
+        let request = PassOn::new(lender, recipient)
             .purpose(args.purpose)
             .reason(args.reason.unwrap_or_default());
         return crate::recipients::pass_on(session, request).await;
@@ -60,53 +63,61 @@ pub async fn get(session: &Session, args: GetArgs) -> Done {
         .purpose(args.purpose)
         .reason(args.reason);
     let items = session.answer(request).await?.items;
-    if items
-        .iter()
-        .any(|item| item.peer.is_some() && item.source != SOURCE_COMPUTED && claims_age(&item.path))
-    {
+    if items.iter().any(is_age_claimed_by_peer) {
         notice("checked-their-word");
     }
 
-    if let ([path], [item]) = (&args.paths[..], &items[..])
-        && path.parse::<FieldPath>().is_ok()
-    {
-        if item.source == SOURCE_COMPUTED {
-            notice(if item.peer.is_some() {
-                "answers-held"
-            } else {
-                "answers-leaving"
-            });
-        }
+    match (&args.paths[..], &items[..]) {
+        ([path], [item]) if path.parse::<FieldPath>().is_ok() => print_bare_value(item),
+        _ => print_fields(&items, &args.paths),
+    }
+}
 
-        let value = value_text(&item.value);
-        return print(&if io::stdout().is_terminal() {
-            plain_lines(&value)
+/// Whether the field states an age for which there is only the peer's word.
+fn is_age_claimed_by_peer(item: &FieldJson) -> bool {
+    item.peer.is_some() && item.source != SOURCE_COMPUTED && claims_age(&item.path)
+}
+
+/// Prints only the value. A pipe gets it unchanged, and a terminal without control characters.
+fn print_bare_value(item: &FieldJson) -> Done {
+    if item.source == SOURCE_COMPUTED {
+        notice(if item.peer.is_some() {
+            "answers-held"
         } else {
-            value
+            "answers-leaving"
         });
     }
 
-    let is_shown = |item: &&FieldJson| {
-        let path = item.path.as_str();
-        args.paths.iter().any(|asked| asked == path)
-            || !is_technical(path.rsplit('/').next().unwrap_or_default())
-    };
-    print_table(items.iter().filter(is_shown), field)?;
-    let count = items.iter().filter(|item| !is_shown(item)).count();
-    if count > 0 {
-        notice(msg!("get-technical", count));
+    let value = value_text(&item.value);
+    if io::stdout().is_terminal() {
+        print(&plain_lines(&value))
+    } else {
+        print(&value)
+    }
+}
+
+/// Prints fields as a table. Technical ones are only counted, unless `requested` names them.
+fn print_fields(items: &[FieldJson], requested: &[String]) -> Done {
+    let (shown, hidden): (Vec<_>, Vec<_>) = items.iter().partition(|item| {
+        let name = item.path.rsplit('/').next().unwrap_or_default();
+        requested.contains(&item.path) || !is_technical(name)
+    });
+
+    print_table(shown, field)?;
+    if !hidden.is_empty() {
+        notice(msg!("get-technical", count = hidden.len()));
     }
     Ok(())
 }
 
 /// Whether a field only records the format of an imported card.
 fn is_technical(field: &str) -> bool {
-    let about = field.rsplit_once('.').map(|(_, about)| about);
-    matches!(about, Some("property" | "media_type"))
+    let suffix = field.rsplit_once('.').map(|(_, suffix)| suffix);
+    matches!(suffix, Some("property" | "media_type"))
         || matches!(field, "vcard_version" | "prodid" | "x-abuid")
         || ["x-abadr", "x-ms-ol-", "x-couchdb-"]
             .iter()
-            .any(|begins| field.starts_with(begins))
+            .any(|prefix| field.starts_with(prefix))
 }
 
 fn field(item: &FieldJson) -> Row {
@@ -154,32 +165,32 @@ pub struct ListArgs {
     page: PagingArgs,
 }
 
+/// Lists records with the names of their fields.
 pub async fn list(session: &Session, args: ListArgs) -> Done {
-    // One record is shown whole.
-    let most = if args
+    // A prefix with a slash names one record, whose fields are all shown.
+    let is_one_record = args
         .prefix
         .as_ref()
-        .is_some_and(|prefix| prefix.contains('/'))
-    {
+        .is_some_and(|prefix| prefix.contains('/'));
+    let max_fields = if is_one_record {
         usize::MAX
     } else {
         FIELDS_SHOWN
     };
 
-    let empty = if args.from.is_some() {
+    let empty_id = if args.from.is_some() {
         "nothing-lent-here"
     } else {
         "no-records"
     };
+
+    let request = ListRecords::new().prefix(args.prefix).from(args.from);
     session
-        .pages(
-            ListRecords::new().prefix(args.prefix).from(args.from),
-            &args.page,
-        )
-        .show(empty, |item| {
+        .pages(request, &args.page)
+        .show(empty_id, |item| {
             row! {
                 "column-record" => item.id,
-                "column-fields" => field_names(item, most),
+                "column-fields" => field_names(item, max_fields),
                 "column-at" => item.at,
                 "column-about" => about_whom(&item.about),
             }
@@ -187,28 +198,35 @@ pub async fn list(session: &Session, args: ListArgs) -> Done {
         .await
 }
 
-/// Lists a record's field names. If there are more than `most`, lists those of its schema in schema
-/// order, and counts the rest.
-fn field_names(record: &RecordJson, most: usize) -> String {
+/// Lists a record's field names. If there are more than `max_fields`, lists those of its schema in
+/// schema order, and counts the rest.
+fn field_names(record: &RecordJson, max_fields: usize) -> String {
     let mut names = record.fields.iter().map(safe_text).collect_vec();
-    if names.len() <= most {
+    if names.len() <= max_fields {
         return names.join(", ");
     }
 
     let schema = Kind::parse(&safe_text(&record.kind))
         .ok()
         .and_then(|kind| Schema::of(&kind));
-    let place = |name: &String| {
-        let mut known = schema.iter().flat_map(|schema| &schema.fields);
-        known
+    let schema_position = |name: &String| {
+        schema?
+            .fields
+            .iter()
             .position(|field| field.name.as_str() == name)
-            .unwrap_or(usize::MAX)
     };
-    names.sort_by_cached_key(place);
-    let all = names.len();
-    let known = names.iter().filter(|name| place(name) < usize::MAX).count();
-    names.truncate(if known > 0 { most.min(known) } else { most });
-    let count = all - names.len();
+    names.sort_by_cached_key(|name| schema_position(name).unwrap_or(usize::MAX));
+
+    let total = names.len();
+    let in_schema = names.iter().filter_map(schema_position).count();
+    let shown = if in_schema > 0 {
+        max_fields.min(in_schema)
+    } else {
+        max_fields
+    };
+    names.truncate(shown);
+
+    let count = total - names.len();
     translate(msg!("fields-more", fields = names.join(", "), count))
 }
 
@@ -219,6 +237,7 @@ pub struct HistoryArgs {
     page: PagingArgs,
 }
 
+/// Lists the versions of a field.
 pub async fn history(session: &Session, args: HistoryArgs) -> Done {
     session
         .pages(ReadHistory::new(args.path), &args.page)

@@ -30,12 +30,15 @@ pub struct MeArgs {
     change: bool,
 }
 
+/// Shows the person's details. At a terminal it first asks for them, if some are missing or
+/// `--change` is given.
 pub async fn me(session: &Session, args: MeArgs) -> Done {
     let card = card(session).await?;
     end_if_json(&card)?;
     let mut card = answers::items(&card)?;
-    let lacks_some = DETAILS.iter().any(|field| value(&card, field).is_none());
-    if asking::has_terminal() && (args.change || lacks_some) {
+
+    let is_incomplete = DETAILS.iter().any(|field| value(&card, field).is_none());
+    if asking::has_terminal() && (args.change || is_incomplete) {
         if ask(session, &card).await? {
             card = answers::items(&self::card(session).await?)?;
         }
@@ -79,39 +82,39 @@ fn label(name: &str) -> String {
 /// Asks for each detail and writes the new ones. Returns whether any was written.
 async fn ask(session: &Session, card: &[FieldJson]) -> Done<bool> {
     notice("me-begins");
-    let mut written = Vec::new();
+    let mut changes = Vec::new();
     for field in DETAILS {
-        let present = value(card, field);
+        let current = value(card, field);
         let label = label(field);
-        let question = match &present {
-            Some(present) => translate(msg!("me-ask-again", value = present, label)),
+        let question = match &current {
+            Some(current) => translate(msg!("me-ask-again", value = current, label)),
             None => translate(msg!("me-ask", label)),
         };
         let answer = asking::line(question).await?;
         let answer = answer.trim();
-        if !answer.is_empty() && present.as_deref() != Some(answer) {
-            written.push(SetItemJson::new(format!("{CARD}/{field}"), answer));
+        if !answer.is_empty() && current.as_deref() != Some(answer) {
+            changes.push(SetItemJson::new(format!("{CARD}/{field}"), answer));
         }
     }
 
-    if written.is_empty() {
+    if changes.is_empty() {
         return Ok(false);
     }
 
-    let answer = session.call(SetFields::new(written)).await?;
+    let answer = session.call(SetFields::new(changes)).await?;
     print("")?;
     say_told(&answer.told)?;
     Ok(true)
 }
 
 fn show(card: &[FieldJson]) -> Done {
-    let (there, lacking): (Vec<_>, Vec<_>) = DETAILS
+    let (present, missing): (Vec<_>, Vec<_>) = DETAILS
         .into_iter()
         .partition(|field| value(card, field).is_some());
-    if there.is_empty() {
+    if present.is_empty() {
         return say("me-nothing");
     }
-    print_table(there, |field| {
+    print_table(present, |field| {
         row! {
             "column-detail" => label(field),
             "column-value" => value(card, field),
@@ -120,10 +123,10 @@ fn show(card: &[FieldJson]) -> Done {
     })?;
 
     note("");
-    if !lacking.is_empty() {
+    if !missing.is_empty() {
         notice(msg!(
             "me-lacking",
-            details = lacking.into_iter().map(label).join(", ")
+            details = missing.into_iter().map(label).join(", ")
         ));
     }
     notice("me-next");

@@ -18,24 +18,10 @@ pub struct RemoveArgs {
     consent: Consent,
 }
 
+/// Removes a field or a record, and prints which holders were notified.
 pub async fn remove(session: &Session, args: RemoveArgs) -> Done {
     if let Ok(Path::Record(record)) = args.path.parse() {
-        let consent = args.consent;
-        let record = record.to_string();
-        if !consent.yes {
-            let listed = session
-                .call(ListRecords::new().prefix(&record).limit(1))
-                .await?;
-            let fields = listed
-                .items
-                .first()
-                .map(|item| safe_list(&item.fields))
-                .unwrap_or_default();
-            if consent.is_asked() {
-                notice(msg!("remove-preview", record = &record, fields));
-            }
-        }
-        consent.confirm(msg!("remove-ask", record)).await?;
+        confirm_removing_record(session, &record.to_string(), args.consent).await?;
     }
 
     let answer = session.answer(RemovePath::new(args.path)).await?;
@@ -44,4 +30,22 @@ pub async fn remove(session: &Session, args: RemoveArgs) -> Done {
         say(msg!("backups-hold", day))?;
     }
     say_told(&answer.told)
+}
+
+/// Names the record's fields, and asks whether to remove it.
+async fn confirm_removing_record(session: &Session, record: &str, consent: Consent) -> Done {
+    if !consent.yes {
+        let listed = session
+            .call(ListRecords::new().prefix(record).limit(1))
+            .await?;
+        if consent.is_asked() {
+            let fields = listed
+                .items
+                .first()
+                .map(|item| safe_list(&item.fields))
+                .unwrap_or_default();
+            notice(msg!("remove-preview", record, fields));
+        }
+    }
+    consent.confirm(msg!("remove-ask", record)).await
 }

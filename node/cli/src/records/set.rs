@@ -68,37 +68,17 @@ pub struct SetArgs {
     concluded: Option<String>,
 }
 
+/// Writes the fields in one request, and prints which holders get the change.
 pub async fn set(session: &Session, args: SetArgs) -> Done {
     let about = args.about.as_deref();
-    let is_about = about.is_some() && args.concluded.is_none();
+    let allows_record_path = about.is_some() && args.concluded.is_none();
     let items: Vec<_> = args
         .fields
         .iter()
-        .map(|typed| parse(typed, is_about))
+        .map(|typed| parse(typed, allows_record_path))
         .try_collect()?;
-    let mut asked = read_asked(&items).await?.into_iter();
-    let mut bodies = Vec::new();
 
-    for item in &items {
-        let content = match &item.origin {
-            Origin::Typed(text) => Content::Text(text.clone()),
-            Origin::File(file) => read_file(item, Path::new(file))?,
-            Origin::Asked => asked
-                .next()
-                .expect("one content was read for each item without a value"),
-            Origin::None => {
-                bodies.push(SetItemJson {
-                    path: item.path.clone(),
-                    about: args.about.clone(),
-                    ..Default::default()
-                });
-                continue;
-            }
-        };
-        bodies.push(body(item, content, &args)?);
-    }
-
-    let request = SetFields::new(bodies);
+    let request = SetFields::new(build_request_items(&items, &args).await?);
     if answers::to_json(&request)?.to_string().len() > REQUEST_MAX_BYTES {
         return Err(CliError::failed(
             Code::TooLarge,
@@ -119,11 +99,11 @@ pub async fn set(session: &Session, args: SetArgs) -> Done {
     }
 
     say_told(&answer.told)?;
-    if answer
+    let has_moved = answer
         .written
         .iter()
-        .any(|one| one.path == "contact/me/street" && one.version > 1)
-    {
+        .any(|field| field.path == "contact/me/street" && field.version > 1);
+    if has_moved {
         after_move(session).await?;
     }
 
@@ -135,20 +115,46 @@ pub async fn set(session: &Session, args: SetArgs) -> Done {
     Ok(())
 }
 
+/// Reads each value from its source.
+async fn build_request_items(items: &[Item], args: &SetArgs) -> Done<Vec<SetItemJson>> {
+    let mut entered = read_asked(items).await?.into_iter();
+    let mut request_items = Vec::new();
+    for item in items {
+        let content = match &item.origin {
+            Origin::Typed(text) => Content::Text(text.clone()),
+            Origin::File(file) => read_file(item, Path::new(file))?,
+            Origin::Asked => entered
+                .next()
+                .expect("one content was read for each item without a value"),
+            Origin::None => {
+                request_items.push(SetItemJson {
+                    path: item.path.clone(),
+                    about: args.about.clone(),
+                    ..Default::default()
+                });
+                continue;
+            }
+        };
+        request_items.push(body(item, content, args)?);
+    }
+    Ok(request_items)
+}
+
 /// Returns the standard path for a nonstandard one, such as `contact/me/phone` for
 /// `contact/moi/telephone`.
 fn usual_path(typed: &str) -> Option<String> {
     let FieldPath { record, field } = typed.parse().ok()?;
-    let meant = Schema::of(&record.kind)?
+    let standard_field = Schema::of(&record.kind)?
         .meant_by(&field)
-        .map_or(&field, |meant| &meant.name);
+        .map_or(&field, |standard_field| &standard_field.name);
     let is_me = record.kind.as_str() == "contact" && ALSO_ME.contains(&record.id.as_str());
     let id = if is_me { "me" } else { record.id.as_str() };
-    let usual = format!("{}/{id}/{meant}", record.kind);
-    (usual != typed).then_some(usual)
+    let standard = format!("{}/{id}/{standard_field}", record.kind);
+    (standard != typed).then_some(standard)
 }
 
-fn parse(typed: &str, is_about: bool) -> Done<Item> {
+/// Parses one argument. With `allows_record_path`, it may also be a record's path without a value.
+fn parse(typed: &str, allows_record_path: bool) -> Done<Item> {
     let (target, origin) = match typed.split_once('=') {
         None => (typed, Origin::Asked),
         Some((target, value)) => match value.strip_prefix('@') {
@@ -159,14 +165,14 @@ fn parse(typed: &str, is_about: bool) -> Done<Item> {
     };
 
     // A field's name contains no colon, but an id may.
-    let field_begins = target.rfind('/').map_or(0, |slash| slash + 1);
-    let (path, explicit) = match target[field_begins..].split_once(':') {
+    let field_start = target.rfind('/').map_or(0, |slash| slash + 1);
+    let (path, explicit) = match target[field_start..].split_once(':') {
         None => (target, None),
-        Some((field, word)) => {
-            let explicit = Type::parse(word).ok_or_else(|| Refusal::UnknownType {
-                word: word.to_owned(),
+        Some((field, type_name)) => {
+            let explicit = Type::parse(type_name).ok_or_else(|| Refusal::UnknownType {
+                word: type_name.to_owned(),
             })?;
-            (&target[..field_begins + field.len()], Some(explicit))
+            (&target[..field_start + field.len()], Some(explicit))
         }
     };
 
@@ -176,7 +182,11 @@ fn parse(typed: &str, is_about: bool) -> Done<Item> {
             explicit,
             origin,
         }),
-        Err(_) if is_about && origin == Origin::Asked && path.parse::<RecordPath>().is_ok() => {
+        Err(_)
+            if allows_record_path
+                && origin == Origin::Asked
+                && path.parse::<RecordPath>().is_ok() =>
+        {
             Ok(Item {
                 path: path.to_owned(),
                 explicit,
@@ -201,12 +211,12 @@ fn meant(typed: &str) -> &'static str {
     let contact = Kind::parse("contact")
         .ok()
         .and_then(|kind| Schema::of(&kind));
-    let is_it = |field: &&Field| {
+    let matches_word = |field: &&Field| {
         let words = [field.name.as_str(), &field.en, &field.fr].map(str::to_lowercase);
         words.contains(&word) || field.also.contains(&word)
     };
     contact
-        .and_then(|contact| contact.fields.iter().find(is_it))
+        .and_then(|contact| contact.fields.iter().find(matches_word))
         .map_or("street", |field| field.name.as_str())
 }
 
@@ -248,10 +258,12 @@ fn content(item: &Item, bytes: Vec<u8>) -> Content {
     }
     match String::from_utf8(bytes) {
         Ok(mut text) => {
-            let length = text.strip_suffix('\n').map_or(text.len(), |text| {
-                text.strip_suffix('\r').unwrap_or(text).len()
-            });
-            text.truncate(length);
+            if text.ends_with('\n') {
+                text.pop();
+                if text.ends_with('\r') {
+                    text.pop();
+                }
+            }
             Content::Text(text)
         }
         Err(error) => Content::Bytes(error.into_bytes()),
@@ -266,25 +278,26 @@ fn read_file(item: &Item, path: &Path) -> Done<Content> {
 /// Reads a file to its end, unless it is larger than a value may be.
 fn read_value(source: impl Read, name: &Path, item: &Item) -> Done<Vec<u8>> {
     // Allow two extra bytes, since a final line ending does not count.
-    let most = VALUE_MAX_BYTES + 2;
+    let max_bytes = VALUE_MAX_BYTES + 2;
     let mut bytes = Vec::new();
-    let read = source
-        .take(most as u64 + 1)
+    let size_bytes = source
+        .take(max_bytes as u64 + 1)
         .read_to_end(&mut bytes)
         .at_path(name)?;
-    if read > most {
-        Err(too_large(item, read))
+    if size_bytes > max_bytes {
+        Err(too_large(item, size_bytes))
     } else {
         Ok(bytes)
     }
 }
 
+/// Reads the values of the bare paths, in their order, from prompts or from stdin.
 async fn read_asked(items: &[Item]) -> Done<Vec<Content>> {
-    let asked = items
+    let bare_paths = items
         .iter()
         .filter(|item| item.origin == Origin::Asked)
         .collect_vec();
-    let Some(first) = asked.first() else {
+    let Some(first) = bare_paths.first() else {
         return Ok(Vec::new());
     };
 
@@ -294,7 +307,7 @@ async fn read_asked(items: &[Item]) -> Done<Vec<Content>> {
             return Err(no_value());
         }
         let mut contents = Vec::new();
-        for item in &asked {
+        for item in &bare_paths {
             let question = translate(msg!("ask-value", path = &item.path));
             contents.push(Content::Text(asking::line(question).await?));
         }
@@ -307,21 +320,21 @@ async fn read_asked(items: &[Item]) -> Done<Vec<Content>> {
     if bytes.is_empty() {
         return Err(no_value());
     }
-    if let [item] = asked[..] {
+    if let [item] = bare_paths[..] {
         return Ok(vec![content(item, bytes)]);
     }
 
-    let whole = bytes.strip_suffix(b"\n").unwrap_or(&bytes);
-    let lines = whole.split(|byte| *byte == b'\n').collect_vec();
-    if lines.len() != asked.len() {
+    let input = bytes.strip_suffix(b"\n").unwrap_or(&bytes);
+    let lines = input.split(|byte| *byte == b'\n').collect_vec();
+    if lines.len() != bare_paths.len() {
         return Err(CliError::usage(msg!(
             "cli-lines-and-paths",
-            paths = asked.len(),
+            paths = bare_paths.len(),
             lines = lines.len()
         )));
     }
 
-    Ok(asked
+    Ok(bare_paths
         .iter()
         .zip(lines)
         .map(|(item, line)| content(item, line.strip_suffix(b"\r").unwrap_or(line).to_vec()))

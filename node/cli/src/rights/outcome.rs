@@ -4,15 +4,15 @@
 use std::collections::BTreeSet;
 
 use allod_api::{
-    AnswerRight, Items, KindKeptJson, Lend, MaybeTime, OutcomeWord, PreviewRight, ReadFields,
-    ReadRightValues, RequestJson, RequestRight, RightPreviewJson, RightTallyJson, RightWord,
-    SentRequestJson, ShowPeer, ShowRight, SystemPartJson, UnlinkedJson, is_annex, lendable,
-    value_text,
+    AnswerRight, Items, KindKeptJson, Lend, OutcomeWord, PreviewRight, ReadFields, ReadRightValues,
+    RequestJson, RequestRight, RightPreviewJson, RightTallyJson, RightWord, SentRequestJson,
+    ShowPeer, ShowRight, SystemPartJson, UnlinkedJson, is_annex, lendable, value_text,
 };
 use allod_messages::{Facts, plain, record_text::name_in, things::parts};
 use allod_protocol::{
     exchanges::rights::{CONCLUDED, names},
     model::{limits::SELECTORS_MAX, path::Selector, refusal::Code},
+    step::command::Mode,
 };
 use clap::Args;
 use itertools::Itertools;
@@ -63,6 +63,7 @@ fn heading_line(id: &str) -> String {
     translate(msg!("rights-heading", heading = translate(id)))
 }
 
+/// Renders how many records of each kind there are, below the message `heading`.
 fn list(heading: &str, tallies: &[RightTallyJson]) -> String {
     let mut lines = vec![heading_line(heading)];
     if tallies.is_empty() {
@@ -100,21 +101,24 @@ fn systems(systems: &[SystemPartJson], waiting_for: &[String]) -> Option<String>
             lines.push(translate(msg!("rights-system-nothing", system)));
         }
 
-        lines.extend(
-            part.done().map(|(id, one)| {
-                translate(msg!(id, system, kind = &one.kind, count = one.records))
-            }),
-        );
-        for one @ KindKeptJson {
-            kind,
-            records,
-            until,
-            ground,
-        } in &part.kept
-        {
+        for (id, tally) in part.done() {
+            lines.push(translate(msg!(
+                id,
+                system,
+                kind = &tally.kind,
+                count = tally.records
+            )));
+        }
+        for retained in &part.kept {
+            let KindKeptJson {
+                kind,
+                records,
+                until,
+                ground,
+            } = retained;
             let until = local_time(until);
             lines.push(translate(msg!(
-                one.message(),
+                retained.message(),
                 system,
                 kind,
                 count = *records,
@@ -124,28 +128,28 @@ fn systems(systems: &[SystemPartJson], waiting_for: &[String]) -> Option<String>
         }
     }
 
-    lines.extend(
-        waiting_for
-            .iter()
-            .map(|system| translate(msg!("rights-system-waits", system))),
-    );
+    for system in waiting_for {
+        lines.push(translate(msg!("rights-system-waits", system)));
+    }
     (lines.len() > 1).then(|| lines.join("\n  "))
 }
 
 /// Unlinked records with their evidence, and how many more there are. `None` if there are none.
 fn unlinked(heading: &str, records: &[UnlinkedJson], more: u64) -> Option<String> {
+    if records.is_empty() {
+        return None;
+    }
+
     let mut lines = vec![heading_line(heading)];
-    for one in records {
-        lines.push(
-            plain(&format!("{}  {}", one.record, name_in(&one.fields)))
-                .trim_end()
-                .to_owned(),
-        );
-        let evidence = one
-            .evidence
-            .iter()
-            .map(|one| one.messages().map(translate).join(" "));
-        lines.extend(evidence.map(|line| format!("  {line}")));
+    for record in records {
+        let title = plain(&format!("{}  {}", record.record, name_in(&record.fields)));
+        lines.push(title.trim_end().to_owned());
+        for evidence in &record.evidence {
+            lines.push(format!(
+                "  {}",
+                evidence.messages().map(translate).join(" ")
+            ));
+        }
     }
 
     if more > 0 {
@@ -154,12 +158,12 @@ fn unlinked(heading: &str, records: &[UnlinkedJson], more: u64) -> Option<String
 
     let is_claimed = records
         .iter()
-        .flat_map(|one| &one.evidence)
-        .any(|one| one.own_word);
+        .flat_map(|record| &record.evidence)
+        .any(|evidence| evidence.own_word);
     if is_claimed {
         lines.push(translate("rights-own-word-warning"));
     }
-    (!records.is_empty()).then(|| lines.join("\n  "))
+    Some(lines.join("\n  "))
 }
 
 /// Prints the probable records that an answer left out.
@@ -178,10 +182,9 @@ pub fn say_effects(request: &RequestJson, facts: &Facts) -> Done {
         say("checked-needs-new")?;
     }
 
-    outcome
-        .lists()
-        .into_iter()
-        .try_for_each(|(heading, tallies)| print(&list(heading, tallies)))?;
+    for (heading, tallies) in outcome.lists() {
+        print(&list(heading, tallies))?;
+    }
     if let Some(until) = outcome.kept_until {
         say(msg!("rights-kept-until", until))?;
     } else if outcome.keeps_without_end() {
@@ -189,9 +192,10 @@ pub fn say_effects(request: &RequestJson, facts: &Facts) -> Done {
     }
 
     print_lines(systems(&outcome.systems, &[]))?;
-    request
-        .copies_message()
-        .map_or(Ok(()), |id| say(msg!(id, ..facts)))
+    if let Some(id) = request.copies_message() {
+        say(msg!(id, ..facts))?;
+    }
+    Ok(())
 }
 
 /// Prints the last part of `rights show`: what the answer did and brought, or what it would do.
@@ -200,43 +204,53 @@ pub async fn show(session: &Session, request: &RequestJson, facts: &Facts) -> Do
     if !request.is_ours() && request.next.is_some() {
         print_lines(preview(session, request, &[]).await?)?;
     } else if request.is_ours() && request.outcome.given.is_some() {
-        let values = session
-            .call(ReadRightValues::new(&request.request))
-            .await?
-            .items;
-        for criteria in values.iter().filter(|one| one.path.ends_with(CONCLUDED)) {
-            if let Some(one) = values
-                .iter()
-                .find(|one| Some(one.path.as_str()) == criteria.path.strip_suffix(CONCLUDED))
-            {
-                let thing = parts(&one.path).2;
-                let value = value_text(&one.value);
-                say(msg!(
-                    "rights-concluded",
-                    thing,
-                    value,
-                    criteria = value_text(&criteria.value),
-                    ..facts
-                ))?;
-            }
-        }
-
-        if let Some(one) = lendable(values).first() {
-            say(msg!("rights-yours", kind = parts(&one.path).0))?;
-            say(msg!("rights-yours-lend", ..facts))?;
-        }
+        print_received_values(session, request, facts).await?;
     }
 
-    request
-        .transfer_message()
-        .map_or(Ok(()), |id| say(msg!(id, ..facts)))?;
-    request
-        .outcome
-        .proof_until
-        .map_or(Ok(()), |until| say(msg!("rights-proof-until", until)))
+    if let Some(id) = request.transfer_message() {
+        say(msg!(id, ..facts))?;
+    }
+    if let Some(until) = request.outcome.proof_until {
+        say(msg!("rights-proof-until", until))?;
+    }
+    Ok(())
 }
 
-/// The records that the answer `done` would hand over, erase or correct now.
+/// Prints what the company has concluded about the person, and how to lend the values that it sent.
+async fn print_received_values(session: &Session, request: &RequestJson, facts: &Facts) -> Done {
+    let values = session
+        .call(ReadRightValues::new(&request.request))
+        .await?
+        .items;
+
+    // The criteria of a conclusion are stored at the path of its value, with a suffix.
+    for criteria in &values {
+        let Some(path) = criteria.path.strip_suffix(CONCLUDED) else {
+            continue;
+        };
+        let Some(conclusion) = values.iter().find(|value| value.path == path) else {
+            continue;
+        };
+
+        let (_, _, field) = parts(path);
+        say(msg!(
+            "rights-concluded",
+            thing = field,
+            value = value_text(&conclusion.value),
+            criteria = value_text(&criteria.value),
+            ..facts
+        ))?;
+    }
+
+    if let Some(first) = lendable(values).first() {
+        let (kind, _, _) = parts(&first.path);
+        say(msg!("rights-yours", kind))?;
+        say(msg!("rights-yours-lend", ..facts))?;
+    }
+    Ok(())
+}
+
+/// Describes the records that the answer `done` would send, erase or correct now.
 async fn preview(
     session: &Session,
     request: &RequestJson,
@@ -250,9 +264,9 @@ async fn preview(
         .probable
         .into_iter()
         .chain(guesses.found)
-        .partition(|one| include.contains(&one.record));
+        .partition(|record| include.contains(&record.record));
 
-    let all = [
+    let sections = [
         touched(request, &preview),
         crate::recipients::to_tell(&preview.recipients),
         unlinked("rights-included", &included, 0),
@@ -263,10 +277,10 @@ async fn preview(
             .is_partial()
             .then(|| translate("rights-system-makes-partial")),
     ];
-    Ok(all
+    Ok(sections
         .into_iter()
         .flatten()
-        .reduce(|text, more| format!("{text}\n{more}")))
+        .reduce(|text, section| format!("{text}\n{section}")))
 }
 
 fn touched(request: &RequestJson, preview: &RightPreviewJson) -> Option<String> {
@@ -277,11 +291,15 @@ fn touched(request: &RequestJson, preview: &RightPreviewJson) -> Option<String> 
         ));
     }
 
-    let table = tabulate(&preview.corrections, |one| {
+    let table = tabulate(&preview.corrections, |correction| {
+        let old = match &correction.old {
+            Some(old) => value_text(old),
+            None => translate("rights-not-found"),
+        };
         row! {
-            "column-path" => one.path,
-            "rights-column-old" => one.old.as_ref().map_or_else(|| translate("rights-not-found"), value_text),
-            "rights-column-new" => value_text(&one.new),
+            "column-path" => correction.path,
+            "rights-column-old" => old,
+            "rights-column-new" => value_text(&correction.new),
         }
     });
     Some(draw(table))
@@ -297,9 +315,9 @@ pub async fn confirm(session: &Session, answer: &AnswerRight) -> Done {
 
     let consent = Consent::default().required()?;
     let facts = facts!(peer = &request.who, paths = answer.keep.join(", "));
-    note(&shown::about(
-        &session.call(ShowPeer::new(&request.who)).await?,
-    ));
+    let peer = session.call(ShowPeer::new(&request.who)).await?;
+    note(&shown::about(&peer));
+
     if !answer.by_hand
         && let Some(text) = preview(session, &request, &answer.include).await?
     {
@@ -314,50 +332,63 @@ pub async fn confirm(session: &Session, answer: &AnswerRight) -> Done {
 }
 
 /// Shows the values that a rectification sends.
-pub async fn note_corrections(session: &Session, new: &RequestRight) -> Done {
-    if new.right == RightWord::Rectify && !new.paths.is_empty() {
-        for one in session.call(ReadFields::new(&new.paths)).await?.items {
+pub async fn note_corrections(session: &Session, request: &RequestRight) -> Done {
+    if request.right == RightWord::Rectify && !request.paths.is_empty() {
+        for field in session.call(ReadFields::new(&request.paths)).await?.items {
             note(&format!(
                 "  {} = {}",
-                safe_text(&one.path),
-                value_text(&one.value)
+                safe_text(&field.path),
+                value_text(&field.value)
             ));
         }
     }
     Ok(())
 }
 
-/// Lends the records of an answer as they are now. A delicate field is lent only if it is named.
+/// Removes the values that `paths` don't select, and the sensitive ones whose field no path names.
+/// No paths select everything. Returns the selectors of the sensitive ones that were left out.
+fn retain_selected(values: &mut Vec<allod_api::FieldJson>, paths: &[String]) -> BTreeSet<String> {
+    let mut left_out = BTreeSet::new();
+    values.retain(|value| {
+        let (kind, id, field) = parts(&value.path);
+        let matching = paths
+            .iter()
+            .filter(|path| names(path, kind, id, field))
+            .collect_vec();
+        if !paths.is_empty() && matching.is_empty() {
+            return false;
+        }
+
+        let is_sensitive = value
+            .path
+            .parse::<Selector>()
+            .is_ok_and(|selector| selector.is_delicate());
+        let is_named = matching.iter().any(|path| {
+            let (_, _, named_field) = parts(path);
+            named_field == field
+        });
+        if is_sensitive && !is_named {
+            left_out.insert(format!("{kind}/*/{field}"));
+            return false;
+        }
+        true
+    });
+    left_out
+}
+
+/// Lends the records of an answer as they are now. A sensitive field is lent only if it is named.
 pub async fn lend(session: &Session, args: LendArgs) -> Done {
     let consent = args.consent;
     let purpose = typed_purpose(&args.purpose)?;
     let until = args.until.end()?;
-    let brought = session.call(ReadRightValues::new(&args.request)).await?;
-    let mut values = lendable(brought.items);
-    let mut delicate = BTreeSet::new();
-    values.retain(|one| {
-        let (kind, id, field) = parts(&one.path);
-        let naming = args
-            .paths
-            .iter()
-            .filter(|path| names(path, kind, id, field))
-            .collect_vec();
-        let is_wanted = args.paths.is_empty() || !naming.is_empty();
-        let stays = one
-            .path
-            .parse::<Selector>()
-            .is_ok_and(|selector| selector.is_delicate())
-            && !naming.iter().any(|path| parts(path).2 == field);
-        if is_wanted && stays {
-            delicate.insert(format!("{kind}/*/{field}"));
-        }
-        is_wanted && !stays
-    });
 
-    if !delicate.is_empty() {
+    let received = session.call(ReadRightValues::new(&args.request)).await?;
+    let mut values = lendable(received.items);
+    let sensitive = retain_selected(&mut values, &args.paths);
+    if !sensitive.is_empty() {
         remark(msg!(
             "rights-lend-delicate",
-            paths = delicate.iter().join(", ")
+            paths = sensitive.iter().join(", ")
         ));
     }
 
@@ -378,8 +409,8 @@ pub async fn lend(session: &Session, args: LendArgs) -> Done {
         show_leaving(
             recipient,
             &values,
-            &purpose,
-            until.timestamp(),
+            purpose.as_str(),
+            until,
             Some("once"),
             consent,
         )?;
@@ -388,12 +419,13 @@ pub async fn lend(session: &Session, args: LendArgs) -> Done {
     consent
         .confirm(msg!("grant-ask", peer = &args.peer))
         .await?;
+
     let mut grants = Vec::new();
-    for some in values.chunks(SELECTORS_MAX) {
-        let selectors = some.iter().map(|one| &one.path).collect_vec();
-        let grant = Lend::new(&args.peer, selectors, &purpose)
-            .until(until.as_ref())
-            .mode("once");
+    for chunk in values.chunks(SELECTORS_MAX) {
+        let selectors = chunk.iter().map(|value| &value.path).collect_vec();
+        let grant = Lend::new(&args.peer, selectors, purpose.clone())
+            .until(until)
+            .mode(Mode::Once);
         let granted = session.json(grant).await?;
         if !is_json() {
             say_granted(answers::read(&granted)?)?;

@@ -15,20 +15,24 @@ pub trait Answer: DeserializeOwned + ToSchema {}
 
 impl<T: DeserializeOwned + ToSchema> Answer for T {}
 
+/// Deserialises an answer. If that fails, it tries again with empty values for missing keys.
 pub fn read<T: Answer>(answer: &Value) -> Done<T> {
     // Answers are always parsed from bytes, so that each type is compiled for one deserialiser.
     match serde_json::from_slice(answer.to_string().as_bytes()) {
-        Ok(read) => Ok(read),
-        Err(_) => serde_json::from_slice(filled(answer, Described::of::<T>()).as_bytes())
-            .map_err(CliError::internal),
+        Ok(parsed) => Ok(parsed),
+        Err(_) => {
+            let completed = filled(answer, Described::of::<T>());
+            serde_json::from_slice(completed.as_bytes()).map_err(CliError::internal)
+        }
     }
 }
 
+/// Serialises an answer that the command has built itself.
 pub fn to_json(answer: &impl Serialize) -> Done<Value> {
     serde_json::to_value(answer).map_err(CliError::internal)
 }
 
-/// The items of one page of a listing.
+/// Deserialises the items of one page of a listing.
 pub fn items<T: Answer>(page: &Value) -> Done<Vec<T>> {
     page["items"]
         .as_array()
@@ -41,44 +45,44 @@ pub fn items<T: Answer>(page: &Value) -> Done<Vec<T>> {
 /// The answer's text, with an empty value for each key that it lacks.
 fn filled(answer: &Value, described: Described) -> String {
     let mut answer = answer.clone();
-    let (schema, named) = described.schemas();
-    fill(&mut answer, &schema, &named.into());
+    let (schema, definitions) = described.schemas();
+    fill(&mut answer, &schema, &definitions.into());
     answer.to_string()
 }
 
-fn fill(value: &mut Value, schema: &Value, named: &Value) {
-    if let Some((_, name)) = schema["$ref"]
-        .as_str()
-        .and_then(|path| path.rsplit_once('/'))
-    {
-        return fill(value, &named[name], named);
+/// Replaces each missing or null part of `value` by the empty value of its type in `schema`.
+/// `definitions` has the schemas that a `$ref` can name.
+fn fill(value: &mut Value, schema: &Value, definitions: &Value) {
+    let reference = schema["$ref"].as_str();
+    if let Some((_, name)) = reference.and_then(|path| path.rsplit_once('/')) {
+        return fill(value, &definitions[name], definitions);
     }
 
     if value.is_null() {
-        let empty =
-            json!({ "string": "", "integer": 0, "boolean": false, "array": [], "object": {} });
-        let Some(kind) = schema["type"].as_str() else {
+        let Some(json_type) = schema["type"].as_str() else {
             return;
         };
-        *value = empty[kind].clone();
+        let empty_values =
+            json!({ "string": "", "integer": 0, "boolean": false, "array": [], "object": {} });
+        *value = empty_values[json_type].clone();
     }
 
-    for part in ["allOf", "oneOf"]
-        .iter()
-        .filter_map(|key| schema[key].as_array())
-        .flatten()
+    for combinator in ["allOf", "oneOf"] {
+        for part in schema[combinator].as_array().into_iter().flatten() {
+            fill(value, part, definitions);
+        }
+    }
+
+    if let Value::Array(items) = value {
+        for item in items {
+            fill(item, &schema["items"], definitions);
+        }
+    } else if value.is_object()
+        && let Some(properties) = schema["properties"].as_object()
     {
-        fill(value, part, named);
-    }
-
-    match (value, schema["properties"].as_object()) {
-        (Value::Array(items), _) => items
-            .iter_mut()
-            .for_each(|item| fill(item, &schema["items"], named)),
-        (value @ Value::Object(_), Some(members)) => members
-            .iter()
-            .for_each(|(key, of)| fill(&mut value[key], of, named)),
-        _ => {}
+        for (key, property_schema) in properties {
+            fill(&mut value[key], property_schema, definitions);
+        }
     }
 }
 

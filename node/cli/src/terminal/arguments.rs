@@ -5,10 +5,9 @@
 
 use std::path::PathBuf;
 
-use allod_api::MaybeTime;
 use allod_formats::time_text::{self, Meaning, now};
 use allod_messages::{insights::period::Period, typed};
-use allod_protocol::model::{refusal::Refusal, value::Type};
+use allod_protocol::model::{refusal::Refusal, time::Timestamp, value::Type};
 use clap::{Args, Subcommand};
 
 use super::{
@@ -34,8 +33,8 @@ pub struct Since {
 }
 
 impl Since {
-    /// The time in RFC 3339.
-    pub fn read(&self) -> Done<Option<String>> {
+    /// Parses the option, if it was given.
+    pub fn read(&self) -> Done<Option<Timestamp>> {
         typed_time("--since", self.since.as_deref(), Meaning::Since)
     }
 }
@@ -48,17 +47,17 @@ pub struct Until {
 }
 
 impl Until {
-    fn read(&self) -> Done<Option<String>> {
+    fn read(&self) -> Done<Option<Timestamp>> {
         typed_time("--until", self.until.as_deref(), Meaning::Until)
     }
 
-    /// The end of something that begins now, such as a grant, in RFC 3339.
+    /// The end of something that begins now, such as a grant.
     ///
     /// # Errors
     /// It is not a valid time, or lies in the past.
-    pub fn end(&self) -> Done<Option<String>> {
+    pub fn end(&self) -> Done<Option<Timestamp>> {
         let end = self.read()?;
-        if end.timestamp().is_some_and(|end| end <= now()) {
+        if end.is_some_and(|end| end <= now()) {
             Err(Refusal::BadEnd {}.into())
         } else {
             Ok(end)
@@ -68,19 +67,27 @@ impl Until {
 
 /// The days from `--since` to `--until`.
 pub fn period(since: &Since, until: &Until) -> Done<Period> {
-    let day = |at: Option<String>| Some(zone().to_datetime(at?.parse().ok()?).date());
     Ok(Period {
-        since: day(since.read()?),
-        until: day(until.read()?),
+        since: since.read()?.and_then(local_date),
+        until: until.read()?.and_then(local_date),
     })
 }
 
-/// Converts a typed time to RFC 3339 for the API.
-fn typed_time(option: &str, typed: Option<&str>, meaning: Meaning) -> Done<Option<String>> {
+/// The day of a time in the user's time zone.
+fn local_date(time: Timestamp) -> Option<jiff::civil::Date> {
+    let timestamp = time_text::to_jiff(time)?;
+    Some(zone().to_datetime(timestamp).date())
+}
+
+/// Parses the time that was typed for an option.
+fn typed_time(option: &str, typed: Option<&str>, meaning: Meaning) -> Done<Option<Timestamp>> {
     let Some(text) = typed else { return Ok(None) };
-    let day = typed::written(Type::Date, text, lang());
-    match time_text::parse_time(day.as_deref().unwrap_or(text), meaning, now(), zone()) {
-        Some(time) => Ok(Some(time_text::rfc3339(time))),
+    // A date may be typed in the format of the user's language.
+    let iso_date = typed::written(Type::Date, text, lang());
+    let normalized = iso_date.as_deref().unwrap_or(text);
+
+    match time_text::parse_time(normalized, meaning, now(), zone()) {
+        Some(time) => Ok(Some(time)),
         None => Err(CliError::usage(msg!("cli-bad-time", text, option))),
     }
 }
@@ -95,6 +102,7 @@ pub struct NewPassphraseArgs {
 }
 
 impl NewPassphraseArgs {
+    /// Finds where the new passphrase comes from. Returns `None` with `--no-passphrase`.
     pub fn source(&self) -> Done<Option<Source>> {
         Source::find_new(
             self.no_passphrase,

@@ -121,12 +121,15 @@ fn has_keyboard() -> bool {
     io::stderr().is_terminal() && terminal::is_present()
 }
 
-/// Asks for the passphrase when the daemon needs it, if there is someone to ask.
+/// Returns a callback with which the daemon asks for the passphrase, or `None` without a terminal.
 #[must_use]
 pub fn prompt(question: String) -> Option<Prompt> {
-    has_keyboard().then(|| -> Prompt {
-        Box::new(move || terminal::interrupted_after(|| ask_unseen(&question)).map(Zeroizing::new))
-    })
+    if !has_keyboard() {
+        return None;
+    }
+    Some(Box::new(move || {
+        terminal::interrupted_after(|| ask_unseen(&question)).map(Zeroizing::new)
+    }))
 }
 
 /// Asks yes or no, and takes an empty answer as no. Fails without asking if the preceding output
@@ -135,7 +138,8 @@ pub async fn ask_yes_no(message: impl Into<Message>) -> Done<bool> {
     still_read().map_err(|_| CliError::failed(Code::Failed, "cli-question-unseen"))?;
     let question = format!("{} {} ", translate(message), translate("ask-yes-no"));
     loop {
-        match line(question.clone()).await?.trim().to_lowercase().as_str() {
+        let answer = line(question.clone()).await?;
+        match answer.trim().to_lowercase().as_str() {
             "" | "n" | "no" | "non" => return Ok(false),
             "y" | "yes" | "o" | "oui" => return Ok(true),
             _ => notice("ask-again"),
@@ -174,7 +178,10 @@ pub enum Source {
 }
 
 impl Source {
-    /// The file that was named, else systemd's credential, else the terminal.
+    /// Chooses `file` if there is one, else systemd's credential, else the terminal.
+    ///
+    /// # Errors
+    /// None of the three is available.
     pub fn find(file: Option<&Path>) -> Done<Self> {
         if let Some(file) = file {
             return Ok(Self::File(file.to_owned()));
@@ -184,6 +191,7 @@ impl Source {
         if let Some(credential) = credential.filter(|path| path.exists()) {
             return Ok(Self::File(credential));
         }
+
         if has_keyboard() {
             return Ok(Self::Terminal);
         }
@@ -197,8 +205,16 @@ impl Source {
         file: Option<&Path>,
         option: &'static str,
     ) -> Done<Option<Self>> {
-        let found = (!no_passphrase).then(|| Self::find(file)).transpose();
-        found.map_err(|_| CliError::failed(Code::Locked, msg!("cli-no-new-passphrase", option)))
+        if no_passphrase {
+            return Ok(None);
+        }
+        match Self::find(file) {
+            Ok(source) => Ok(Some(source)),
+            Err(_) => Err(CliError::failed(
+                Code::Locked,
+                msg!("cli-no-new-passphrase", option),
+            )),
+        }
     }
 
     /// Reads the passphrase of an existing vault.
@@ -221,12 +237,17 @@ pub async fn new_passphrase(source: Option<&Source>) -> Done<Option<Zeroizing<St
     let Some(source) = source else {
         return Ok(None);
     };
-    let new = allod_home::passphrase::checked(source.read(translate("ask-new-passphrase")).await?)?;
-    if matches!(source, Source::Terminal) && hidden(translate("ask-passphrase-again")).await? != new
-    {
-        return Err(CliError::failed(Code::Locked, "cli-passphrases-differ"));
+
+    let entered = source.read(translate("ask-new-passphrase")).await?;
+    let passphrase = allod_home::passphrase::checked(entered)?;
+
+    if matches!(source, Source::Terminal) {
+        let repeated = hidden(translate("ask-passphrase-again")).await?;
+        if repeated != passphrase {
+            return Err(CliError::failed(Code::Locked, "cli-passphrases-differ"));
+        }
     }
-    Ok(Some(new))
+    Ok(Some(passphrase))
 }
 
 /// Warns if other users can read this passphrase file.
@@ -266,18 +287,20 @@ pub async fn phrase(file: Option<&Path>) -> Done<Zeroizing<String>> {
 }
 
 /// Reads a secret text, or its beginning if it is longer.
-pub fn read_secret(from: impl Read, max_bytes: usize) -> io::Result<Zeroizing<String>> {
+pub fn read_secret(reader: impl Read, max_bytes: usize) -> io::Result<Zeroizing<String>> {
     // The buffer is allocated once, since growing would leave unwiped copies in memory.
     let mut bytes = Zeroizing::new(Vec::with_capacity(max_bytes + 1));
-    from.take(max_bytes as u64).read_to_end(&mut bytes)?;
+    reader.take(max_bytes as u64).read_to_end(&mut bytes)?;
     secret_text(&bytes).ok_or_else(|| io::Error::new(io::ErrorKind::InvalidData, "it is not UTF-8"))
 }
 
 async fn blocking<T: Send + 'static>(
     ask: impl FnOnce() -> io::Result<T> + Send + 'static,
 ) -> Done<T> {
-    let asked = spawn_blocking(ask).await;
-    Ok(asked.map_err(|_| CliError::Interrupted)??)
+    let answer = spawn_blocking(ask)
+        .await
+        .map_err(|_| CliError::Interrupted)?;
+    Ok(answer?)
 }
 
 /// The prompt for the passphrase, which names the home.

@@ -29,10 +29,10 @@ pub fn command() -> Done<Command> {
     Ok(command)
 }
 
-/// Starts the node of this home without its keys, and returns its first line. `options` are further
-/// ones of `run`.
+/// Starts the node of this home without its keys, and returns its first line. `options` are passed
+/// on to `allod run`.
 ///
-/// Somebody is about to unlock it, so it sends no notification that it is locked. Where there is no
+/// The user is about to unlock it, so it sends no notification that it is locked. If there is no
 /// home yet, it offers to create one on its page, and the line has the link as `page`.
 pub async fn start_locked_node(home: &Path, options: &[String], log: File) -> Done<Value> {
     let mut node = command()?;
@@ -70,6 +70,7 @@ pub async fn start(mut command: Command, mut log: File) -> Done<(Child, Value)> 
     }
 }
 
+/// Finds the last JSON error in the log, from the byte offset `start` on.
 fn last_error(mut log: File, start: u64) -> Option<CliError> {
     let mut text = String::new();
     log.seek(SeekFrom::Start(start)).ok()?;

@@ -41,36 +41,37 @@ pub enum CliError {
 /// A failure's code, message id and facts.
 #[derive(Debug)]
 pub struct Failure {
-    /// It decides the exit code.
+    /// The class of the failure, which decides the exit code.
     pub code: Code,
+    /// The id of the message.
     pub id: String,
     facts: Facts,
     /// The English lines as the node wrote them.
     sent: Option<(String, String)>,
-    /// How the node understood a table that it refused for a guess.
+    /// How the node interpreted a table that it refused to import without confirmation.
     pub table: Option<Value>,
 }
 
 impl Failure {
-    /// The failure that stands in a pairing's `error`.
+    /// Parses an error that is embedded in an answer, such as a pairing's `error`.
     pub fn from_json(error: &Value) -> Done<Self> {
         ErrorBody::deserialize(error)
             .map(Self::from)
             .map_err(CliError::internal)
     }
 
-    /// Formats both lines in this language. A newer node's message that the catalogue lacks stays
-    /// English.
+    /// Formats what happened and what to try, with ids in their short form. A newer node's message
+    /// that the catalogue lacks stays English.
     #[must_use]
     pub fn two_lines(&self, lang: Lang) -> (String, String) {
-        let (what, attempt) = self.with_whole_ids(lang);
-        (abridged(&what), abridged(&attempt))
+        let (message, hint) = self.with_whole_ids(lang);
+        (abridged(&message), abridged(&hint))
     }
 
     fn with_whole_ids(&self, lang: Lang) -> (String, String) {
         match &self.sent {
-            Some(sent) if lang == Lang::English || !Messages::of(lang).has(&self.id) => {
-                sent.clone()
+            Some(english) if lang == Lang::English || !Messages::of(lang).has(&self.id) => {
+                english.clone()
             }
             _ => Messages::of(lang).two_lines(msg!(self.id, ..self.facts)),
         }
@@ -79,9 +80,9 @@ impl Failure {
     /// The JSON object that `--json` prints.
     #[must_use]
     pub fn json(&self) -> Value {
-        let (message, attempt) = self.with_whole_ids(Lang::English);
+        let (message, hint) = self.with_whole_ids(Lang::English);
         let mut json =
-            json!({ "error": { "code": self.code.as_str(), "message": message, "try": attempt } });
+            json!({ "error": { "code": self.code.as_str(), "message": message, "try": hint } });
         if let Some(table) = &self.table {
             json["error"]["table"] = table.clone();
         }
@@ -116,7 +117,7 @@ impl CliError {
         let path = path.display().to_string();
         let (code, message) = match error.kind() {
             io::ErrorKind::NotFound => (Code::NotFound, msg!("cli-no-such-file", path)),
-            // Windows says this of a pattern that no file fits.
+            // Windows reports this for a pattern that matches no file.
             io::ErrorKind::InvalidFilename if path.contains('*') => {
                 (Code::NotFound, msg!("cli-no-such-file", path))
             }
@@ -149,24 +150,13 @@ impl CliError {
 }
 
 impl From<ErrorBody> for Failure {
-    fn from(
-        ErrorBody {
-            code,
-            message,
-            r#try,
-            id,
-            facts,
-            table,
-        }: ErrorBody,
-    ) -> Self {
-        let code = code.known().unwrap_or(Code::Failed);
-        let facts = Facts::of_map(&facts);
+    fn from(body: ErrorBody) -> Self {
         Self {
-            code,
-            id,
-            facts,
-            sent: Some((message, r#try)),
-            table: table.map(|table| *table),
+            code: body.code.known().unwrap_or(Code::Failed),
+            id: body.id,
+            facts: Facts::of_map(&body.facts),
+            sent: Some((body.message, body.r#try)),
+            table: body.table.map(|table| *table),
         }
     }
 }

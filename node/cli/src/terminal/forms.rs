@@ -55,39 +55,38 @@ pub fn fit_cell(text: &str) -> String {
     cut_off(&plain(text), CELL_MAX_LETTERS)
 }
 
-/// Replaces what follows this many letters with an ellipsis.
-pub fn cut_off(text: &str, letters: usize) -> String {
-    text.char_indices()
-        .nth(letters)
-        .map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
+/// Replaces what follows the first `max_chars` characters with an ellipsis.
+pub fn cut_off(text: &str, max_chars: usize) -> String {
+    match text.char_indices().nth(max_chars) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text.to_owned(),
+    }
 }
 
-/// Parses a typed duration.
+/// Parses the value of a duration option, if it was given. An error names `option`.
 pub fn typed_duration(option: &str, typed: Option<&str>) -> Done<Option<Duration>> {
-    let read = |text| {
-        time_text::parse_duration(text)
-            .ok_or_else(|| CliError::usage(msg!("cli-bad-duration", text, option)))
-    };
-    typed.map(read).transpose()
+    let Some(text) = typed else { return Ok(None) };
+    match time_text::parse_duration(text) {
+        Some(duration) => Ok(Some(duration)),
+        None => Err(CliError::usage(msg!("cli-bad-duration", text, option))),
+    }
 }
 
 /// Converts a typed purpose to its term.
 ///
 /// # Errors
 /// The purpose is unknown. The error suggests the nearest terms.
-pub fn typed_purpose(typed: &str) -> Done<String> {
-    Purpose::parse(typed)
-        .map(|purpose| purpose.as_str().to_owned())
-        .map_err(|nearest| {
-            Refusal::UnknownPurpose {
-                word: typed.to_owned(),
-                nearest: nearest.join(", "),
-            }
-            .into()
-        })
+pub fn typed_purpose(typed: &str) -> Done<Purpose> {
+    Purpose::parse(typed).map_err(|nearest| {
+        Refusal::UnknownPurpose {
+            word: typed.to_owned(),
+            nearest: nearest.join(", "),
+        }
+        .into()
+    })
 }
 
-/// Whether the selector is of the kind of computed answers.
+/// Whether the selector names computed answers, such as `answer/age/over-18`.
 #[must_use]
 pub fn is_answer(selector: &str) -> bool {
     selector
@@ -97,16 +96,16 @@ pub fn is_answer(selector: &str) -> bool {
 
 /// Refuses a mode other than `once` if the selectors are computed answers alone.
 pub fn check_answer_mode(mode: Option<&str>, selectors: &[String]) -> Done {
-    if !selectors.is_empty()
-        && selectors.iter().all(|selector| is_answer(selector))
-        && mode.is_some_and(|mode| mode != Mode::Once.as_str())
-    {
+    let are_all_computed =
+        !selectors.is_empty() && selectors.iter().all(|selector| is_answer(selector));
+    let is_other_mode = mode.is_some_and(|mode| mode != Mode::Once.as_str());
+    if are_all_computed && is_other_mode {
         return Err(Refusal::AnswersOnce {}.into());
     }
     Ok(())
 }
 
-/// Whom a company's record is about; empty for nobody.
+/// Names whom a company's record is about. The text is empty if it is about nobody.
 pub fn about_whom(about: &impl Text) -> String {
     if about.as_text() == EVERYBODY {
         translate("about-everybody")
@@ -119,13 +118,14 @@ pub fn about_whom(about: &impl Text) -> String {
 /// as its path.
 #[must_use]
 pub fn name_things(selectors: &[String]) -> String {
-    let mut things = selectors
+    let names = selectors
         .iter()
         .map(|selector| name_thing(&plain(selector)))
         .collect_vec();
-    match (things.pop(), things.is_empty()) {
-        (Some(last), false) => translate(msg!("things-and", things = things.join(", "), last)),
-        (last, _) => last.unwrap_or_default(),
+    match names.as_slice() {
+        [] => String::new(),
+        [only] => only.clone(),
+        [others @ .., last] => translate(msg!("things-and", things = others.join(", "), last)),
     }
 }
 
@@ -138,7 +138,8 @@ pub fn name_thing(selector: &str) -> String {
     own_field(selector).unwrap_or_else(|| selector.to_owned())
 }
 
-/// A value that would leave. A computed answer is worded, and says that it is not proven.
+/// Formats a value for the preview of a grant. A computed answer is put into words and marked as
+/// unproven.
 #[must_use]
 pub fn leaving_value(field: &FieldJson) -> String {
     match ComputedAnswer::parse(&field.path) {
@@ -150,6 +151,7 @@ pub fn leaving_value(field: &FieldJson) -> String {
     }
 }
 
+/// Describes a field of `contact/me` by its label, such as `your city`.
 fn own_field(selector: &str) -> Option<String> {
     let Ok(Path::Field(FieldPath { record, field })) = selector.parse() else {
         return None;
@@ -160,34 +162,40 @@ fn own_field(selector: &str) -> Option<String> {
 
     let schema = Schema::of(&record.kind)?;
     // A numbered field such as `phone_2` has no label of its own, so its path is shown.
-    let line = schema.field(&field).filter(|line| line.name == field)?;
-    let name = if lang() == Lang::French {
-        &line.fr
+    let definition = schema
+        .field(&field)
+        .filter(|definition| definition.name == field)?;
+    let label = if lang() == Lang::French {
+        &definition.fr
     } else {
-        &line.en
+        &definition.en
     };
-    let mut letters = name.chars();
-    let name: String = letters.next()?.to_lowercase().chain(letters).collect();
-    Some(translate(msg!("own-thing", field = name)))
+
+    let mut chars = label.chars();
+    let initial = chars.next()?;
+    let uncapitalized: String = initial.to_lowercase().chain(chars).collect();
+    Some(translate(msg!("own-thing", field = uncapitalized)))
 }
 
 /// Prints delivery statuses. Peers that have the change or will get it later are grouped. Each peer
 /// from which it is withheld gets its own message with advice.
-pub fn say_told(told: &[ToldJson]) -> Done {
-    let message = |told: &ToldJson| Progress::of_reply(told).id();
+pub fn say_told(statuses: &[ToldJson]) -> Done {
+    let message_id = |status: &ToldJson| Progress::of_reply(status).id();
     for id in GROUPED {
-        let peers = told
+        let peers = statuses
             .iter()
-            .filter(|told| message(told) == id)
-            .map(|told| &*told.peer)
+            .filter(|status| message_id(status) == id)
+            .map(|status| &*status.peer)
             .collect_vec();
         if !peers.is_empty() {
             say(msg!(id, peers = peers.join(", "), count = peers.len()))?;
         }
     }
 
-    for told in told.iter().filter(|told| !GROUPED.contains(&message(told))) {
-        say_with_try(Progress::of_reply(told).of_change(&told.peer))?;
+    for status in statuses {
+        if !GROUPED.contains(&message_id(status)) {
+            say_with_try(Progress::of_reply(status).of_change(&status.peer))?;
+        }
     }
     Ok(())
 }
@@ -197,7 +205,7 @@ pub fn say_with_try(message: impl Into<Message>) -> Done {
     print(&with_try(two_lines(message)))
 }
 
-/// Until when, or that there is no end.
+/// Formats an end in local time, or says that there is none.
 pub fn end_time(end: &impl MaybeTime) -> String {
     if end.timestamp().is_none() {
         translate("no-end")
@@ -214,11 +222,10 @@ pub fn utc_day(time: &impl MaybeTime) -> String {
 
 /// The day of a time in this zone. A missing time gives an empty text.
 pub fn day_in(time: Option<Timestamp>, zone: &TimeZone) -> String {
-    let shown = time.map(|at| time_text::show(at, lang(), zone));
-    shown
-        .as_text()
-        .split(' ')
-        .next()
-        .unwrap_or_default()
-        .to_owned()
+    let Some(time) = time else {
+        return String::new();
+    };
+    let date_and_time = time_text::show(time, lang(), zone);
+    let date = date_and_time.split(' ').next().unwrap_or_default();
+    date.to_owned()
 }

@@ -14,43 +14,44 @@ use super::{
     screen::notice,
 };
 
-/// More letters of one name and day than anybody writes.
+/// The limit of the numbers that set apart letters of the same name and day.
 const NUMBERED_MAX: u32 = 100;
 
 /// Writes the files that [`places`] names and returns their paths. No file is replaced.
 pub fn save(
     letter: &Letter,
-    to: Option<&Path>,
+    destination: Option<&Path>,
     stem: &str,
     enclosed: &[Letter],
 ) -> Done<Vec<String>> {
     let mut written = Vec::new();
-    for (format, path) in places(to, stem) {
-        written.push(write_new(
-            &path,
-            &letter_format::file(letter, format, enclosed),
-        )?);
-        let missing = letter_format::missing(letter);
-        if format == "pdf" && !missing.is_empty() {
-            notice(msg!("letter-font-lacks", letters = missing));
+    for (format, path) in places(destination, stem) {
+        let bytes = letter_format::file(letter, format, enclosed);
+        written.push(write_new(&path, &bytes)?);
+
+        let missing_glyphs = letter_format::missing(letter);
+        if format == "pdf" && !missing_glyphs.is_empty() {
+            notice(msg!("letter-font-lacks", letters = missing_glyphs));
         }
     }
     Ok(written)
 }
 
-/// The formats and paths of a letter's files. If `to` has one of the [`FORMATS`] as its extension,
-/// it is the only file. Otherwise all three are named after `to`, or after `stem` if `to` is a
-/// folder or absent.
-pub fn places(to: Option<&Path>, stem: &str) -> Vec<(&'static str, PathBuf)> {
-    let base = match to {
+/// The formats and paths of a letter's files. If `destination` has one of the [`FORMATS`] as its
+/// extension, it is the only file. Otherwise all three are named after `destination`, or after
+/// `stem` if `destination` is a folder or absent.
+pub fn places(destination: Option<&Path>, stem: &str) -> Vec<(&'static str, PathBuf)> {
+    let base = match destination {
         Some(folder) if is_folder(folder) => folder.join(stem),
         Some(file) => file.to_owned(),
         None => stem.into(),
     };
-    match FORMATS.into_iter().find(|format| {
-        base.extension()
-            .is_some_and(|ending| ending.eq_ignore_ascii_case(format))
-    }) {
+
+    let extension = base.extension().unwrap_or_default();
+    let named_format = FORMATS
+        .into_iter()
+        .find(|format| extension.eq_ignore_ascii_case(format));
+    match named_format {
         Some(format) => vec![(format, base)],
         None => FORMATS
             .map(|format| (format, format!("{}.{format}", base.display()).into()))
@@ -58,13 +59,18 @@ pub fn places(to: Option<&Path>, stem: &str) -> Vec<(&'static str, PathBuf)> {
     }
 }
 
+/// Whether the path is a folder, or is written as one with a final separator.
 pub fn is_folder(path: &Path) -> bool {
     path.is_dir() || path.to_string_lossy().ends_with(std::path::is_separator)
 }
 
 /// Returns `stem`, with a number if the folder has a letter of that name already.
-pub fn free_stem(to: Option<&Path>, stem: &str) -> String {
-    let is_free = |stem: &String| places(to, stem).iter().all(|(_, path)| !path.exists());
+pub fn free_stem(destination: Option<&Path>, stem: &str) -> String {
+    let is_free = |stem: &String| {
+        places(destination, stem)
+            .iter()
+            .all(|(_, path)| !path.exists())
+    };
     let numbered = (2..NUMBERED_MAX).map(|number| format!("{stem}-{number}"));
     std::iter::once(stem.to_owned())
         .chain(numbered)

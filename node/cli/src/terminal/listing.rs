@@ -25,75 +25,75 @@ use super::{
 const PAGE_ITEMS: u32 = 500;
 
 /// Pages of a listing, one request each.
-pub struct Pages<'a, T>(RawPages<'a>, PhantomData<T>);
+pub struct Pages<'a, T> {
+    raw: RawPages<'a>,
+    item_type: PhantomData<T>,
+}
 
 impl Session {
-    /// A listing that the node cuts into pages, by `limit` and `after`.
+    /// Prepares a listing that the node splits into pages, by `limit` and `after`.
     pub fn pages<T>(
         &self,
         request: impl Request<Answer: Listing<Item = T>>,
         page: &PagingArgs,
     ) -> Pages<'_, T> {
-        let call = request.to_call().untyped();
-        let PagingArgs {
-            limit: wanted,
-            after,
-        } = page.clone();
         let raw = RawPages {
             session: self,
-            call,
+            call: request.to_call().untyped(),
             comes_whole: false,
-            wanted,
-            after,
-            begun: false,
-            about: Value::Null,
+            remaining: page.limit,
+            after: page.after.clone(),
+            has_fetched: false,
+            metadata: Value::Null,
         };
-        Pages(raw, PhantomData)
+        Pages {
+            raw,
+            item_type: PhantomData,
+        }
     }
 
-    /// A short listing that comes whole and is cut here. Its cursor is the number of items to skip.
+    /// Prepares a short listing that the node sends whole, and to which this process applies
+    /// `limit` and `after`. Its cursor is the number of items to skip.
     pub fn list<T>(
         &self,
         request: impl Request<Answer: Listing<Item = T>>,
         page: &PagingArgs,
     ) -> Pages<'_, T> {
-        Pages(
-            RawPages {
-                comes_whole: true,
-                ..self.pages(request, page).0
-            },
-            PhantomData,
-        )
+        let mut pages = self.pages(request, page);
+        pages.raw.comes_whole = true;
+        pages
     }
 }
 
 impl<T: Answer> Pages<'_, T> {
-    /// Prints the listing as JSON or as a table. If it has no items, a person reads the message
-    /// `empty`.
-    pub async fn show(self, empty: &str, row: impl Fn(&T) -> Row) -> Done {
-        self.0.show_rows(&|item| Ok(row(&read(item)?)), empty).await
+    /// Prints the listing as JSON or as a table. Instead of an empty table it prints the message
+    /// `empty_id`.
+    pub async fn show(self, empty_id: &str, to_row: impl Fn(&T) -> Row) -> Done {
+        let parse_row = |item: &Value| Ok(to_row(&read(item)?));
+        self.raw.show_rows(&parse_row, empty_id).await
     }
 
     /// Returns all items. With `--json` it prints the listing instead, and ends the command.
     pub async fn answer(&mut self) -> Done<Vec<T>> {
         if is_json() {
-            self.0.json().await?;
+            self.raw.json().await?;
             return Err(CliError::Finished);
         }
         self.all().await
     }
 
-    /// Like [`Self::answer`], but if there are no items, says `empty` and ends the command.
-    pub async fn answer_or(&mut self, empty: &str) -> Done<Vec<T>> {
+    /// Like [`Self::answer`], but without items it prints the message `empty_id` and ends the
+    /// command.
+    pub async fn answer_or(&mut self, empty_id: &str) -> Done<Vec<T>> {
         let items = self.answer().await?;
         if items.is_empty() {
-            say(empty).and(Err(CliError::Finished))
-        } else {
-            Ok(items)
+            say(empty_id)?;
+            return Err(CliError::Finished);
         }
+        Ok(items)
     }
 
-    /// The items of all pages that are left.
+    /// Fetches the items of all remaining pages.
     pub async fn all(&mut self) -> Done<Vec<T>> {
         let mut all = Vec::new();
         while let Some(items) = self.next().await? {
@@ -104,17 +104,17 @@ impl<T: Answer> Pages<'_, T> {
 
     /// Fetches the items of the next page as the node wrote them, or returns `None` after the last.
     pub async fn next(&mut self) -> Done<Option<Vec<Value>>> {
-        self.0.next().await
+        self.raw.next().await
     }
 
     /// The members of the last page other than its items.
     pub const fn about(&self) -> &Value {
-        &self.0.about
+        &self.raw.metadata
     }
 
     /// The cursor of the remaining items, if there are any.
     pub fn rest(&self) -> Option<String> {
-        self.0.after.clone()
+        self.raw.after.clone()
     }
 }
 
@@ -122,27 +122,34 @@ impl<T: Answer> Pages<'_, T> {
 struct RawPages<'a> {
     session: &'a Session,
     call: Call<Value>,
+    /// Whether the node ignores paging and sends all items at once.
     comes_whole: bool,
-    wanted: Option<u32>,
+    /// How many more items `--limit` allows.
+    remaining: Option<u32>,
+    /// The cursor of the next page.
     after: Option<String>,
-    begun: bool,
-    about: Value,
+    has_fetched: bool,
+    /// The members of the last answer other than its items.
+    metadata: Value,
 }
 
 impl RawPages<'_> {
-    async fn show_rows(mut self, row: &dyn Fn(&Value) -> Done<Row>, empty: &str) -> Done {
-        let mut any = false;
+    async fn show_rows(mut self, to_row: &dyn Fn(&Value) -> Done<Row>, empty_id: &str) -> Done {
         if is_json() {
             return self.json().await;
         }
 
+        let mut has_items = false;
         while let Some(items) = self.next().await? {
-            any |= !items.is_empty();
-            show_table(table_of(items.iter().map(row).try_collect()?))?;
+            has_items |= !items.is_empty();
+            let rows = items.iter().map(to_row).try_collect()?;
+            show_table(table_of(rows))?;
             still_read()?;
         }
-        if !any && self.session.client.missing().all().is_empty() {
-            say(empty)?;
+
+        // A shard that did not answer may have items.
+        if !has_items && self.session.client.missing().all().is_empty() {
+            say(empty_id)?;
         }
 
         note_more(self.after);
@@ -175,36 +182,38 @@ impl RawPages<'_> {
     }
 
     async fn next(&mut self) -> Done<Option<Vec<Value>>> {
-        if (self.begun && self.after.is_none()) || self.wanted == Some(0) {
+        let is_exhausted = self.has_fetched && self.after.is_none();
+        if is_exhausted || self.remaining == Some(0) {
             return Ok(None);
         }
         if self.comes_whole {
             return self.cut().await.map(Some);
         }
 
-        let limit = self.wanted.unwrap_or(PAGE_ITEMS).min(PAGE_ITEMS);
-        let items = self
-            .fetch(
-                self.call
-                    .to_call()
-                    .page(limit as usize, self.after.as_deref()),
-            )
-            .await?;
-        let next = self.about["next"].as_str().map(str::to_owned);
+        let limit = self.remaining.unwrap_or(PAGE_ITEMS).min(PAGE_ITEMS);
+        let call = self
+            .call
+            .to_call()
+            .page(limit as usize, self.after.as_deref());
+        let items = self.fetch(call).await?;
 
         // A node that repeats a cursor would otherwise cause an endless loop.
-        self.after = next.filter(|next| Some(next) != self.after.as_ref() && !items.is_empty());
-        if let Some(wanted) = &mut self.wanted {
-            *wanted = wanted.saturating_sub(u32::try_from(items.len()).unwrap_or(u32::MAX));
+        let cursor = self.metadata["next"].as_str().map(str::to_owned);
+        let has_advanced = cursor != self.after && !items.is_empty();
+        self.after = if has_advanced { cursor } else { None };
+
+        if let Some(remaining) = &mut self.remaining {
+            let count = u32::try_from(items.len()).unwrap_or(u32::MAX);
+            *remaining = remaining.saturating_sub(count);
         }
         Ok(Some(items))
     }
 
     /// Returns the items of an answer, and keeps its other members.
     async fn fetch(&mut self, call: Call<Value>) -> Done<Vec<Value>> {
-        self.about = self.session.json(call).await?;
-        self.begun = true;
-        Ok(self.about["items"]
+        self.metadata = self.session.json(call).await?;
+        self.has_fetched = true;
+        Ok(self.metadata["items"]
             .as_array_mut()
             .map(std::mem::take)
             .unwrap_or_default())
@@ -219,14 +228,15 @@ impl RawPages<'_> {
                 .parse()
                 .map_err(|_| CliError::usage(msg!("cli-bad-cursor", cursor)))?,
         };
-        let end = self
-            .wanted
-            .map_or(usize::MAX, |wanted| (wanted as usize).saturating_add(first));
+        let end = match self.remaining {
+            Some(remaining) => (remaining as usize).saturating_add(first),
+            None => usize::MAX,
+        };
         if end < items.len() {
             self.after = Some(end.to_string());
         }
 
-        self.wanted = Some(0);
+        self.remaining = Some(0);
         Ok(items.into_iter().take(end).skip(first).collect())
     }
 }

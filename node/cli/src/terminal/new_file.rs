@@ -35,39 +35,40 @@ impl NewFile {
     ///
     /// # Errors
     /// The name is taken, or no file can be created in the directory.
-    pub fn begin(to: &Path, existing: ExistingFile) -> Done<Self> {
-        let failed = |error| CliError::file(to, &error);
-        confirm_not_ours(to)?;
+    pub fn begin(destination: &Path, existing: ExistingFile) -> Done<Self> {
+        let file_error = |error| CliError::file(destination, &error);
+        confirm_not_ours(destination)?;
         // A device or a directory is never replaced.
-        let replaced = existing == ExistingFile::Replaced && to.is_file();
-        if to.symlink_metadata().is_ok() && !replaced {
-            return Err(failed(io::ErrorKind::AlreadyExists.into()));
+        let may_replace = existing == ExistingFile::Replaced && destination.is_file();
+        if destination.symlink_metadata().is_ok() && !may_replace {
+            return Err(file_error(io::ErrorKind::AlreadyExists.into()));
         }
 
-        let directory = directory_of(to);
+        let directory = directory_of(destination);
         let file = NamedTempFile::new_in(directory).map_err(|error| match error.kind() {
             io::ErrorKind::NotFound => CliError::failed(
                 Code::NotFound,
                 msg!("cli-no-such-directory", path = directory.display()),
             ),
-            _ => failed(error),
+            _ => file_error(error),
         })?;
 
-        // On Windows it has the rights of its folder so far. A disk without rights, such as a
-        // memory stick, may refuse.
+        // On Windows the file inherits the permissions of its folder. A file system without
+        // permissions, such as on a memory stick, may refuse the change.
         let _ = file::make_private(file.as_file(), file.path());
         Ok(Self {
-            to: to.to_owned(),
+            to: destination.to_owned(),
             existing,
             file,
         })
     }
 
-    /// Like [`Self::begin`], for a file that holds what strangers sent. It replaces none.
-    pub fn begin_foreign(to: &Path) -> Done<Self> {
-        let new = Self::begin(to, ExistingFile::Kept)?;
-        let _ = file::mark_as_downloaded(new.file.path());
-        Ok(new)
+    /// Like [`Self::begin`], for content from strangers. The file is marked as downloaded, and
+    /// never replaces another.
+    pub fn begin_foreign(destination: &Path) -> Done<Self> {
+        let new_file = Self::begin(destination, ExistingFile::Kept)?;
+        let _ = file::mark_as_downloaded(new_file.file.path());
+        Ok(new_file)
     }
 
     /// Gives the file its name, durably.
@@ -75,7 +76,8 @@ impl NewFile {
     /// # Errors
     /// The disk is full or fails. The temporary file is then deleted.
     pub fn finish(self) -> Done {
-        persist(self.file, &self.to, self.existing == ExistingFile::Replaced).at_path(&self.to)
+        let may_replace = self.existing == ExistingFile::Replaced;
+        persist(self.file, &self.to, may_replace).at_path(&self.to)
     }
 }
 
@@ -92,22 +94,30 @@ pub fn confirm_not_ours(path: &Path) -> Done {
         return Ok(());
     };
 
-    let is_in = |home: &Path| {
-        let own = [vault_file::FILE, config::FILE, STORE]
-            .map(|name| file::canonical(&home.join(name)).ok());
-        // A home on PostgreSQL has no vault.
-        own[1].is_some()
-            && (own[0].is_some() || own[2].is_some())
-            && own.iter().flatten().any(|own| file.starts_with(own))
-    };
-
-    if file.ancestors().skip(1).any(is_in) {
+    let mut folders = file.ancestors().skip(1);
+    if folders.any(|folder| belongs_to_home(&file, folder)) {
         return Err(CliError::usage(msg!(
             "cli-file-is-ours",
             path = path.display()
         )));
     }
     Ok(())
+}
+
+/// Whether `folder` is a home, and the canonical `path` is its vault, its settings or in its store.
+fn belongs_to_home(path: &Path, folder: &Path) -> bool {
+    let resolve = |name: &str| file::canonical(&folder.join(name)).ok();
+    let vault = resolve(vault_file::FILE);
+    let settings = resolve(config::FILE);
+    let store = resolve(STORE);
+
+    // A home on PostgreSQL has no vault.
+    let is_home = settings.is_some() && (vault.is_some() || store.is_some());
+    is_home
+        && [vault, settings, store]
+            .iter()
+            .flatten()
+            .any(|part| path.starts_with(part))
 }
 
 impl Write for NewFile {

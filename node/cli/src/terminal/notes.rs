@@ -48,6 +48,7 @@ impl Notes {
         self
     }
 
+    /// Sets the command line that is shown when an argument is missing.
     pub fn example(self, example: &'static str) -> Self {
         Self {
             example: Some(example),
@@ -55,6 +56,7 @@ impl Notes {
         }
     }
 
+    /// Makes the command end with a reminder of the asks that wait for an answer.
     pub fn reminding(self) -> Self {
         Self {
             reminds: true,
@@ -67,54 +69,60 @@ impl Notes {
         let mut shapes = self
             .shapes
             .iter()
-            .map(|(before, shape)| format!("{before} {}", shape()).trim().to_owned());
+            .map(|(option, render)| format!("{option} {}", render()).trim().to_owned());
         shapes.join("; ")
     }
 }
 
 fn shape_of<T: ToSchema>() -> String {
-    let (schema, named) = Described::of::<T>().schemas();
-    shape(&schema, &named.into())
+    let (schema, definitions) = Described::of::<T>().schemas();
+    shape(&schema, &definitions.into())
 }
 
 /// Summarises a JSON schema. A scalar has no shape, unless its description begins with a list of
 /// words in backticks.
-fn shape(schema: &Value, named: &Value) -> String {
-    let each = |parts: &[Value]| {
-        parts
-            .iter()
-            .map(|part| shape(part, named))
-            .collect::<String>()
-    };
-    if let Some((_, name)) = schema["$ref"]
-        .as_str()
-        .and_then(|path| path.rsplit_once('/'))
-    {
-        shape(&named[name], named)
+fn shape(schema: &Value, definitions: &Value) -> String {
+    let reference = schema["$ref"].as_str();
+    if let Some((_, name)) = reference.and_then(|path| path.rsplit_once('/')) {
+        shape(&definitions[name], definitions)
     } else if let Some(parts) = schema["allOf"].as_array().or(schema["oneOf"].as_array()) {
-        each(parts).replace("}{", ",")
+        // Adjacent objects are merged into one.
+        let joined: String = parts.iter().map(|part| shape(part, definitions)).collect();
+        joined.replace("}{", ",")
     } else if let Some(item) = schema.get("items") {
-        format!("[{}]", shape(item, named))
-    } else if let Some(members) = schema["properties"].as_object() {
-        let member = |(key, value): (&String, &Value)| {
-            let is_required = schema["required"]
-                .as_array()
-                .is_some_and(|keys| keys.iter().any(|required| required == key));
-            let mark = if is_required { "" } else { "?" };
-            format!("\"{key}\"{mark}:{}", shape(value, named))
-                .trim_end_matches(':')
-                .to_owned()
-        };
-        format!("{{{}}}", members.iter().map(member).join(","))
+        format!("[{}]", shape(item, definitions))
+    } else if let Some(properties) = schema["properties"].as_object() {
+        let mut members = properties
+            .keys()
+            .map(|key| summarize_property(schema, key, definitions));
+        format!("{{{}}}", members.join(","))
     } else {
-        let words = schema["description"]
-            .as_str()
-            .and_then(|text| text.strip_prefix('`'));
-        let words = words
-            .into_iter()
-            .flat_map(|text| text.split('`').step_by(2));
-        words.map(|word| format!("\"{word}\"")).join("|")
+        summarize_scalar(schema)
     }
+}
+
+/// Renders one property of an object as `"key":shape`. An optional key has a question mark.
+fn summarize_property(object: &Value, key: &str, definitions: &Value) -> String {
+    let is_required = object["required"]
+        .as_array()
+        .is_some_and(|keys| keys.iter().any(|required| required == key));
+    let mark = if is_required { "" } else { "?" };
+
+    let value = shape(&object["properties"][key], definitions);
+    format!("\"{key}\"{mark}:{value}")
+        .trim_end_matches(':')
+        .to_owned()
+}
+
+/// Renders the words that a description lists in backticks as `"a"|"b"`.
+fn summarize_scalar(schema: &Value) -> String {
+    let description = schema["description"].as_str().unwrap_or_default();
+    let Some(list) = description.strip_prefix('`') else {
+        return String::new();
+    };
+
+    let words = list.split('`').step_by(2);
+    words.map(|word| format!("\"{word}\"")).join("|")
 }
 
 #[cfg(test)]

@@ -20,7 +20,7 @@ use super::{
 /// Waits for `call` and shows meanwhile how much of the file it has read.
 pub async fn with_progress<T>(
     call: impl Future<Output = Done<T>>,
-    read: &AtomicU64,
+    read_bytes: &AtomicU64,
     size_bytes: u64,
 ) -> Done<T> {
     tokio::pin!(call);
@@ -28,6 +28,7 @@ pub async fn with_progress<T>(
         answer = &mut call => return answer,
         () = sleep(Duration::from_secs(1)) => {}
     }
+
     let has_bar = !is_json() && io::stderr().is_terminal() && !is_accessible();
     let bar = has_bar.then(|| indicatif::ProgressBar::new(size_bytes));
     let mut ticks = interval(if has_bar {
@@ -40,12 +41,10 @@ pub async fn with_progress<T>(
         tokio::select! {
             answer = &mut call => break answer,
             _ = ticks.tick() => {
-                let done = read.load(Ordering::Relaxed).min(size_bytes);
-                let percent = (done * 100).checked_div(size_bytes).unwrap_or(100);
+                let done_bytes = read_bytes.load(Ordering::Relaxed).min(size_bytes);
                 match &bar {
-                    Some(bar) => bar.set_position(done),
-                    None if is_json() => note(&json!({ "progress": { "bytes": done, "of": size_bytes } }).to_string()),
-                    None => notice(msg!("import-progress", percent)),
+                    Some(bar) => bar.set_position(done_bytes),
+                    None => print_progress_line(done_bytes, size_bytes),
                 }
             }
         }
@@ -55,4 +54,14 @@ pub async fn with_progress<T>(
         bar.finish_and_clear();
     }
     answer
+}
+
+fn print_progress_line(done_bytes: u64, size_bytes: u64) {
+    if is_json() {
+        let progress = json!({ "progress": { "bytes": done_bytes, "of": size_bytes } });
+        note(&progress.to_string());
+    } else {
+        let percent = (done_bytes * 100).checked_div(size_bytes).unwrap_or(100);
+        notice(msg!("import-progress", percent));
+    }
 }

@@ -17,6 +17,7 @@ pub trait Cell {
     fn to_cell(&self) -> String;
 }
 
+/// Implements [`Cell`] for each line of the form `[generics] |name: Type| text;`.
 macro_rules! cells {
     ($([$($generics:tt)*] |$value:ident: $type:ty| $text:expr;)+) => {$(
         impl<$($generics)*> Cell for $type {
@@ -41,29 +42,27 @@ cells! {
     [T: Cell + ?Sized] |value: &T| T::to_cell(value);
 }
 
-/// Items as a table. An item whose cells are all empty gets no row.
-pub fn tabulate<T>(items: impl IntoIterator<Item = T>, row: impl Fn(T) -> Row) -> Table {
-    table_of(items.into_iter().map(row).collect())
+/// Builds a table with one row for each item. An item whose cells are all empty gets no row.
+pub fn tabulate<T>(items: impl IntoIterator<Item = T>, to_row: impl Fn(T) -> Row) -> Table {
+    table_of(items.into_iter().map(to_row).collect())
 }
 
 /// Like [`tabulate`], for rows that are made already.
 pub fn table_of(mut rows: Vec<Row>) -> Table {
     rows.retain(|row| row.iter().any(|(_, cell)| !cell.is_empty()));
-    let headers = rows
-        .first()
+
+    let headers = match rows.first() {
+        Some(row) => row.iter().map(|(column, _)| translate(column)).collect(),
+        None => Vec::new(),
+    };
+    let cells = rows
         .into_iter()
-        .flatten()
-        .map(|(column, _)| translate(column))
+        .map(|row| row.into_iter().map(|(_, cell)| cell).collect())
         .collect();
-    Table::of(
-        headers,
-        rows.into_iter()
-            .map(|row| row.into_iter().map(|(_, cell)| cell).collect())
-            .collect(),
-    )
+    Table::of(headers, cells)
 }
 
 /// Prints items as a table on stdout, unless there are none.
-pub fn print_table<T>(items: impl IntoIterator<Item = T>, row: impl Fn(T) -> Row) -> Done {
-    show_table(tabulate(items, row))
+pub fn print_table<T>(items: impl IntoIterator<Item = T>, to_row: impl Fn(T) -> Row) -> Done {
+    show_table(tabulate(items, to_row))
 }

@@ -78,14 +78,14 @@ pub struct Table {
 }
 
 impl Table {
-    /// A table whose columns are not known beforehand. Each row has a cell for each header.
-    /// All texts are stripped of what could move a cursor.
+    /// Creates a table. Each row must have a cell for each header. All texts are stripped of
+    /// control characters, which could move the cursor.
     #[must_use]
     pub fn of(headers: Vec<String>, rows: Vec<Vec<String>>) -> Self {
-        let stripped = |cells: Vec<String>| cells.iter().map(|cell| plain(cell)).collect();
+        let sanitize = |cells: Vec<String>| cells.iter().map(|cell| plain(cell)).collect();
         Self {
-            headers: stripped(headers),
-            rows: rows.into_iter().map(stripped).collect(),
+            headers: sanitize(headers),
+            rows: rows.into_iter().map(sanitize).collect(),
         }
     }
 
@@ -95,6 +95,7 @@ impl Table {
         self.rows.is_empty()
     }
 
+    /// For each column, the width of its longest word.
     fn widest_words(&self) -> Vec<usize> {
         self.measure_columns(|cell| {
             cell.split(' ')
@@ -105,10 +106,10 @@ impl Table {
     }
 
     /// For each column, the largest size of its header and its cells.
-    fn measure_columns(&self, size: fn(&str) -> usize) -> Vec<usize> {
+    fn measure_columns(&self, measure: fn(&str) -> usize) -> Vec<usize> {
         let largest = |column: usize| {
             self.lines()
-                .map(|line| size(&line[column]))
+                .map(|line| measure(&line[column]))
                 .fold(0, usize::max)
         };
         (0..self.headers.len()).map(largest).collect()
@@ -129,12 +130,13 @@ impl Table {
     }
 
     fn without_empty_columns(mut self) -> Self {
-        let kept = (0..self.headers.len())
+        let is_used = (0..self.headers.len())
             .map(|column| self.rows.iter().any(|row| !row[column].is_empty()))
             .collect_vec();
+
         for cells in self.rows.iter_mut().chain([&mut self.headers]) {
-            let mut columns = kept.iter();
-            cells.retain(|_| columns.next().copied().unwrap_or(true));
+            let mut is_used = is_used.iter();
+            cells.retain(|_| is_used.next().copied().unwrap_or(true));
         }
         self
     }
@@ -153,21 +155,22 @@ fn screen() -> &'static Screen {
 impl Screen {
     /// Configures the output from the environment and the terminal.
     fn of_environment(form: Form, lang: Lang) -> Self {
-        let named = |name: &str| {
+        let is_set = |name: &str| {
             std::env::var_os(name).is_some_and(|value| !value.is_empty() && value != "0")
         };
-        let dumb = std::env::var_os("TERM").is_some_and(|term| term == "dumb");
+        let is_dumb = std::env::var_os("TERM").is_some_and(|term| term == "dumb");
         let columns = terminal_size::terminal_size_of(io::stdout())
             .map(|(terminal_size::Width(columns), _)| columns.max(20));
+
         Self {
             form,
             messages: Messages::of(lang),
-            layout: if named("ALLOD_ACCESSIBLE") || named("ACCESSIBLE") || dumb {
+            layout: if is_set("ALLOD_ACCESSIBLE") || is_set("ACCESSIBLE") || is_dumb {
                 Layout::Lines
             } else {
                 Layout::Columns
             },
-            colour: io::stdout().is_terminal() && !named("NO_COLOR") && !dumb,
+            colour: io::stdout().is_terminal() && !is_set("NO_COLOR") && !is_dumb,
             columns,
             zone: TimeZone::system(),
             is_unread: terminal::began_without_stdout().into(),
@@ -187,49 +190,54 @@ impl Screen {
         }
     }
 
+    /// Renders each row as a paragraph of `header: cell` lines.
     fn draw_lines(&self, table: &Table) -> String {
-        let mut rows = table.rows.iter().map(|row| {
-            let lines = table
+        let mut paragraphs = Vec::new();
+        for row in &table.rows {
+            let filled_cells = table
                 .headers
                 .iter()
                 .zip(row)
                 .filter(|(_, cell)| !cell.is_empty());
-            lines
-                .map(|(header, cell)| labelled(header, cell))
-                .join("\n")
-        });
-        rows.join("\n\n")
+            paragraphs.push(
+                filled_cells
+                    .map(|(header, cell)| labelled(header, cell))
+                    .join("\n"),
+            );
+        }
+        paragraphs.join("\n\n")
     }
 
-    fn draw_columns(&self, table: Table, columns: u16) -> String {
+    /// Renders a table that is wrapped between words to fit a terminal of this width.
+    fn draw_columns(&self, table: Table, terminal_width: u16) -> String {
         let widest_words = table.widest_words();
         let mut drawn = Drawn::new();
         drawn.load_style(presets::NOTHING);
         drawn
-            .set_width(columns)
+            .set_width(terminal_width)
             .set_content_arrangement(ContentArrangement::Dynamic);
         if self.colour {
             drawn.enforce_styling();
         }
 
-        let bold = |header: String| {
+        let header_cell = |header: String| {
             if self.colour {
                 Cell::new(header).add_attribute(Attribute::Bold)
             } else {
                 Cell::new(header)
             }
         };
-        drawn.set_header(table.headers.into_iter().map(bold).collect_vec());
+        drawn.set_header(table.headers.into_iter().map(header_cell).collect_vec());
         drawn.add_rows(table.rows);
         let count = drawn.column_count();
 
-        for (place, column) in drawn.column_iter_mut().enumerate() {
-            let gap = if place + 1 == count { 0 } else { GAP };
+        for (index, column) in drawn.column_iter_mut().enumerate() {
+            let gap = if index + 1 == count { 0 } else { GAP };
             column.set_padding((0, gap));
-            let least = u16::try_from(widest_words[place])
+            let width_min = u16::try_from(widest_words[index])
                 .unwrap_or(u16::MAX)
                 .saturating_add(gap);
-            column.set_constraint(ColumnConstraint::LowerBoundary(Width::Fixed(least)));
+            column.set_constraint(ColumnConstraint::LowerBoundary(Width::Fixed(width_min)));
         }
         drawn.trim_fmt()
     }
@@ -291,14 +299,14 @@ pub fn translate_those(messages: &[(&str, bool)], facts: &Facts) -> Vec<String> 
 /// What happened and what to try, in the reader's language.
 #[must_use]
 pub fn two_lines(message: impl Into<Message>) -> (String, String) {
-    let (what, attempt) = screen().messages.two_lines(message);
-    (abridged(&what), abridged(&attempt))
+    let (problem, hint) = screen().messages.two_lines(message);
+    (abridged(&problem), abridged(&hint))
 }
 
 /// Puts what to try on a line of its own, below what happened.
 #[must_use]
-pub fn with_try((what, attempt): (String, String)) -> String {
-    format!("{what}\n{}{attempt}", translate("label-try"))
+pub fn with_try((problem, hint): (String, String)) -> String {
+    format!("{problem}\n{}{hint}", translate("label-try"))
 }
 
 /// Writes `name: value` with the colon of the reader's language.
@@ -329,7 +337,10 @@ pub fn term(family: &str, word: &(impl Text + ?Sized)) -> String {
 /// A purpose in the reader's language; a term that this program does not know is shown as it is.
 #[must_use]
 pub fn purpose_name(name: &str) -> String {
-    Purpose::parse(name).map_or_else(|_| plain(name), |purpose| term("purpose", purpose.as_str()))
+    match Purpose::parse(name) {
+        Ok(purpose) => term("purpose", purpose.as_str()),
+        Err(_) => plain(name),
+    }
 }
 
 /// Formats the time of an answer for people. A missing one gives an empty text.
@@ -350,14 +361,14 @@ pub fn print_json(answer: &impl Serialize) -> Done {
 ///
 /// A command that has work left after its output uses [`print_json`] or [`json_or_say`].
 pub fn end_if_json(answer: &impl Serialize) -> Done {
-    if is_json() {
-        print_json(answer).and(Err(CliError::Finished))
-    } else {
-        Ok(())
+    if !is_json() {
+        return Ok(());
     }
+    print_json(answer)?;
+    Err(CliError::Finished)
 }
 
-/// Like [`end_if_json`], and returns the answer in its type, to be put into words.
+/// With `--json`, prints the answer and ends the command. Otherwise parses it.
 pub fn json_or<T: Answer>(answer: &Value) -> Done<T> {
     end_if_json(answer)?;
     read(answer)
@@ -475,25 +486,25 @@ pub fn note_more(cursor: Option<String>) {
 
 /// Prints aligned `name: value` lines, and leaves out empty values.
 pub fn print_properties(properties: &[(&str, String)]) -> Done {
-    let shown = properties
+    let colon = translate("label-colon");
+    let lines = properties
         .iter()
         .filter(|(_, value)| !value.is_empty())
-        .map(|(id, value)| {
-            (
-                format!("{}{}", translate(id), translate("label-colon").trim_end()),
-                plain(value),
-            )
-        })
+        .map(|(id, value)| (translate(id) + colon.trim_end(), plain(value)))
         .collect_vec();
-    let width = shown.iter().map(|(name, _)| name.width()).max();
+    let label_width = lines
+        .iter()
+        .map(|(label, _)| label.width())
+        .max()
+        .unwrap_or_default();
 
-    for (name, value) in shown {
+    for (label, value) in lines {
         let gap = if is_accessible() {
             1
         } else {
-            width.unwrap_or_default() - name.width() + 1
+            label_width - label.width() + 1
         };
-        print(&format!("{name}{}{value}", " ".repeat(gap)))?;
+        print(&format!("{label}{}{value}", " ".repeat(gap)))?;
     }
     Ok(())
 }
@@ -508,14 +519,18 @@ fn draw_unwrapped(table: &Table) -> String {
             0
         }
     });
-    let line = |row: &Vec<String>| {
-        let padded = row.iter().zip(&widths).map(|(cell, width)| {
-            let missing = width.saturating_sub(cell.width());
-            format!("{cell}{}", " ".repeat(missing + usize::from(GAP)))
-        });
-        padded.collect::<String>().trim_end().to_owned()
-    };
-    table.lines().map(line).join("\n")
+
+    let mut lines = Vec::new();
+    for cells in table.lines() {
+        let mut line = String::new();
+        for (cell, width) in cells.iter().zip(&widths) {
+            let padding = width.saturating_sub(cell.width()) + usize::from(GAP);
+            line.push_str(cell);
+            line.push_str(&" ".repeat(padding));
+        }
+        lines.push(line.trim_end().to_owned());
+    }
+    lines.join("\n")
 }
 
 #[cfg(test)]

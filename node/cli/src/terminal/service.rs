@@ -34,30 +34,33 @@ struct ServiceJson {
     file: String,
 }
 
+/// Installs or removes the service, if an action says so, and then prints its status.
 pub async fn service(session: &Session, args: ActionArgs<ServiceAction>) -> Done {
     let settings = Settings::load(&session.home)?;
-    let unit = Autostart::of(&session.home, &settings.node);
-    let mut unit = unit.ok_or_else(|| CliError::usage("cli-no-home-directory"))?;
+    let autostart = Autostart::for_home(&session.home, &settings.node);
+    let mut autostart = autostart.ok_or_else(|| CliError::usage("cli-no-home-directory"))?;
 
-    // A writer that was replaced must come back as the standby, where a plain start would be
+    // A shard's writer that was replaced must restart as the standby, since a plain start would be
     // refused.
-    unit.stands_by = settings.store.postgres.is_some();
+    autostart.stands_by = settings.store.postgres.is_some();
+
     match args.action {
         Some(ServiceAction::Install { passphrase_file }) => {
-            install(session, &unit, passphrase_file.as_deref()).await?
+            install(session, &autostart, passphrase_file.as_deref()).await?
         }
-        Some(ServiceAction::Remove) => remove(session, &unit).await?,
+        Some(ServiceAction::Remove) => remove(session, &autostart).await?,
         Some(ServiceAction::Status) | None => {}
     }
 
-    let installed = unit.is_installed();
+    let installed = autostart.is_installed();
     let running = is_running(session).await;
-    let file = unit.file.display().to_string();
+    let file = autostart.file.display().to_string();
     end_if_json(&ServiceJson {
         installed,
         running,
         file,
     })?;
+
     say(if installed {
         "service-installed"
     } else {
@@ -75,18 +78,14 @@ async fn is_running(session: &Session) -> bool {
 }
 
 async fn install(session: &Session, unit: &Autostart, passphrase_file: Option<&Path>) -> Done {
-    if session
-        .client
-        .call(ShowStatus::new().brief(true))
-        .await
-        .is_ok_and(|status| status.demo)
-    {
+    let status = session.client.call(ShowStatus::new().brief(true)).await;
+    if status.is_ok_and(|status| status.demo) {
         return Err(CliError::failed(Code::Declined, "node-not-in-demo"));
     }
 
     let file = passphrase_file.inspect(|file| asking::warn_of_open_file(file));
     let file = file.map(|file| canonical(file).at_path(file)).transpose()?;
-    let refused = |error: io::Error| {
+    let autostart_error = |error: io::Error| {
         CliError::failed(
             Code::Failed,
             msg!("cli-no-autostart", why = error.to_string()),
@@ -98,12 +97,12 @@ async fn install(session: &Session, unit: &Autostart, passphrase_file: Option<&P
         say("service-needs-desktop")?;
     }
 
-    unit.install(file.as_deref()).map_err(refused)?;
+    unit.install(file.as_deref()).map_err(autostart_error)?;
     // A node that already runs in a terminal keeps running there.
     if !is_running(session).await {
-        unit.start(file.as_deref()).map_err(refused)?;
+        unit.start(file.as_deref()).map_err(autostart_error)?;
     }
-    if becomes(session, true).await {
+    if becomes(session, NodeState::Running).await {
         return Ok(());
     }
 
@@ -119,18 +118,26 @@ async fn remove(session: &Session, unit: &Autostart) -> Done {
     if !unit.is_installed() {
         return Ok(());
     }
+
     unit.remove().at_path(&unit.file)?;
     if !unit.manager.supervises() && is_running(session).await {
         session.json(Stop::new()).await?;
-        becomes(session, false).await;
+        becomes(session, NodeState::Stopped).await;
     }
     Ok(())
 }
 
-/// Waits until the node runs, or no longer does. Returns whether that happened in time.
-async fn becomes(session: &Session, running: bool) -> bool {
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum NodeState {
+    Running,
+    Stopped,
+}
+
+/// Waits until the node is in this state. Returns whether that happened in time.
+async fn becomes(session: &Session, state: NodeState) -> bool {
+    let should_run = state == NodeState::Running;
     let wait = async {
-        while is_running(session).await != running {
+        while is_running(session).await != should_run {
             sleep(PAUSE).await;
         }
     };

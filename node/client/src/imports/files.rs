@@ -20,32 +20,39 @@ use allod_formats::import::{
 use allod_mail::Role;
 use allod_platform::sandbox::Stopped;
 
+/// The files that one path stands for. Each is unpacked when the iterator reaches it.
 pub type Opened = Box<dyn Iterator<Item = InputFile> + Send>;
 
 /// One file to import.
 pub struct InputFile {
     /// Its name. Inside a folder or an archive, this is the path from there.
     pub name: String,
+    /// Its bytes, or why there are none.
     pub content: Content,
     /// Whether the person named this very file. Some of the others are expected to be unreadable.
     pub is_named: bool,
 }
 
-/// Where its bytes are.
+/// Where the bytes of an [`InputFile`] are.
 pub enum Content {
+    /// The file is sent as it is on disk.
     OnDisk(PathBuf),
+    /// It was unpacked or condensed into memory.
     Unpacked(Vec<u8>),
     /// Mail, whose headers have been read.
     Mail(Survey),
+    /// It looks like something that can't be imported.
     LeftOut(LooksLike),
-    /// It was given up during inspection or unpacking.
+    /// The sandbox stopped while it inspected or unpacked the file.
     Stopped(Stopped),
 }
 
-/// A file on disk.
+/// A file on disk that is not inspected yet.
 #[derive(Clone)]
 pub struct Unopened {
+    /// Where it is.
     pub path: PathBuf,
+    /// Its name. Inside a folder, this is the path from there.
     pub name: String,
     is_named: bool,
 }
@@ -54,50 +61,62 @@ impl Unopened {
     /// Returns the file at `path`, or the files in that folder down to `levels` levels of
     /// subfolders.
     pub fn within(path: &Path, levels: usize) -> impl Iterator<Item = Self> {
-        let mut waiting = vec![(
-            Self {
-                path: path.to_owned(),
-                name: last_part(path),
-                is_named: true,
-            },
-            Some(levels),
-        )];
+        let root = Self {
+            path: path.to_owned(),
+            name: last_part(path),
+            is_named: true,
+        };
+
+        // Whatever may be a folder has the number of levels that are left below it.
+        let mut stack = vec![(root, Some(levels))];
         std::iter::from_fn(move || {
             loop {
-                let (this, levels) = waiting.pop()?;
-                let Some((levels, Ok(folder))) =
-                    levels.map(|levels| (levels, fs::read_dir(&this.path)))
-                else {
-                    return Some(this);
+                let (entry, levels) = stack.pop()?;
+                let Some(levels) = levels else {
+                    return Some(entry);
+                };
+                let Ok(folder) = fs::read_dir(&entry.path) else {
+                    return Some(entry);
                 };
 
-                let from = waiting.len();
-                for (sort, path) in folder
-                    .flatten()
-                    .filter_map(|entry| Some((entry.file_type().ok()?, entry.path())))
-                {
-                    // Links may form a cycle, and reading a pipe may never end.
-                    if (sort.is_file() || sort.is_dir() && levels > 0) && !should_skip(&path) {
-                        let name = Path::new(&this.name)
-                            .join(last_part(&path))
-                            .display()
-                            .to_string();
-
-                        // Names have the same form as inside an archive, on every system.
-                        let name = name.replace(std::path::MAIN_SEPARATOR, "/");
-                        waiting.push((
-                            Self {
-                                path,
-                                name,
-                                is_named: false,
-                            },
-                            sort.is_dir().then(|| levels - 1),
-                        ));
-                    }
-                }
-                waiting[from..].sort_by(|one, other| other.0.name.cmp(&one.0.name));
+                // The stack returns them in the order of their names.
+                let mut children = entry.children(folder, levels);
+                children.sort_by(|(left, _), (right, _)| right.name.cmp(&left.name));
+                stack.extend(children);
             }
         })
+    }
+
+    /// The entries of this folder that are worth reading. Each subfolder has the number of levels
+    /// that are left below it.
+    fn children(&self, folder: fs::ReadDir, levels: usize) -> Vec<(Self, Option<usize>)> {
+        let mut children = Vec::new();
+        for entry in folder.flatten() {
+            let Ok(file_type) = entry.file_type() else {
+                continue;
+            };
+            let path = entry.path();
+
+            // Links may form a cycle, and reading a pipe may never end.
+            let is_followed = file_type.is_file() || (file_type.is_dir() && levels > 0);
+            if !is_followed || should_skip(&path) {
+                continue;
+            }
+
+            // Names have the same form as inside an archive, on every system.
+            let name = Path::new(&self.name).join(last_part(&path));
+            let name = name
+                .display()
+                .to_string()
+                .replace(std::path::MAIN_SEPARATOR, "/");
+            let child = Self {
+                path,
+                name,
+                is_named: false,
+            };
+            children.push((child, file_type.is_dir().then(|| levels - 1)));
+        }
+        children
     }
 
     /// Returns the file, or its members if it is an archive. Adds the bytes read to `read_bytes`.
@@ -105,28 +124,29 @@ impl Unopened {
         let size_bytes = fs::metadata(&self.path)
             .ok()
             .filter(fs::Metadata::is_file)
-            .map(|about| about.len());
+            .map(|metadata| metadata.len());
         self.inspect(opener, read_bytes, size_bytes.map(|size| 0..size))
             .into_files()
     }
 
-    /// Inspects the file up to the end of `new`. In an mbox, only the mails within `new` are read.
+    /// Inspects the file up to the end of `range`. In an mbox, only the mails within `range` are
+    /// read.
     ///
     /// A pipe has no such range and is not inspected, since it can be read only once.
     pub fn inspect(
         self,
         opener: &Opener,
         read_bytes: &Arc<AtomicU64>,
-        new: Option<Range<u64>>,
+        range: Option<Range<u64>>,
     ) -> Inspected {
         let Self {
             path,
             name,
             is_named,
         } = self;
-        let inside = new.and_then(|new| {
+        let inside = range.and_then(|range| {
             let file = CountingFile(File::open(&path).ok()?, Arc::clone(read_bytes));
-            Some(opener.open(&name, file, Some(new.end), new.start))
+            Some(opener.open(&name, file, Some(range.end), range.start))
         });
 
         let content = match inside {
@@ -152,11 +172,14 @@ impl Unopened {
 
 /// An inspected file. Nothing of an archive is unpacked yet.
 pub enum Inspected {
+    /// A file that is no archive.
     One(InputFile),
+    /// The members of an archive.
     Archive(Opened),
 }
 
 impl Inspected {
+    /// The file itself, or the members of the archive.
     pub fn into_files(self) -> Opened {
         match self {
             Self::One(file) => Box::new(once(file)),
@@ -166,26 +189,28 @@ impl Inspected {
 }
 
 impl InputFile {
-    /// A member of an archive, or the archive itself if it was given up.
+    /// A member of an archive, or the archive itself if unpacking it was stopped.
     fn inside(archive: &str, is_named: bool, member: Result<Member, Stopped>) -> Self {
-        match member {
-            Ok(Member {
-                name,
-                content,
-                mail,
-            }) => Self {
-                name: format!("{archive}/{name}"),
-                content: mail.map_or_else(
-                    || content.map_or_else(Content::LeftOut, Content::Unpacked),
-                    Content::Mail,
-                ),
-                is_named: false,
-            },
-            Err(why) => Self {
-                name: archive.to_owned(),
-                content: Content::Stopped(why),
-                is_named,
-            },
+        let member = match member {
+            Ok(member) => member,
+            Err(why) => {
+                return Self {
+                    name: archive.to_owned(),
+                    content: Content::Stopped(why),
+                    is_named,
+                };
+            }
+        };
+
+        let content = match (member.mail, member.content) {
+            (Some(mail), _) => Content::Mail(mail),
+            (None, Ok(bytes)) => Content::Unpacked(bytes),
+            (None, Err(looks_like)) => Content::LeftOut(looks_like),
+        };
+        Self {
+            name: format!("{archive}/{}", member.name),
+            content,
+            is_named: false,
         }
     }
 }
@@ -195,22 +220,25 @@ impl InputFile {
 fn should_skip(path: &Path) -> bool {
     let name = last_part(path);
     let is_maildir = || path.join("cur").is_dir();
-    // These say nothing about the person's companies. Thunderbird numbers a name that is taken, as
-    // in `Sent-1`.
-    let role = Role::usual_for(
-        name.trim_start_matches('.')
-            .trim_end_matches(char::is_numeric)
-            .trim_end_matches('-'),
-    );
+
+    // Thunderbird numbers a name that is taken, as in `Sent-1`.
+    let folder_name = name
+        .trim_start_matches('.')
+        .trim_end_matches(char::is_numeric)
+        .trim_end_matches('-');
+    let role = Role::usual_for(folder_name);
+    // These mail folders say nothing about the person's companies.
     if matches!(role, Role::Junk | Role::Sent | Role::Drafts) && (is_maildir() || path.is_file()) {
         return true;
     }
 
-    // Windows keeps a folder's look in these two.
+    // Windows stores a folder's appearance in these two.
     let is_hidden = name.starts_with('.') || ["desktop.ini", "Thumbs.db"].contains(&name.as_str());
-    is_hidden && !is_maildir() || name == "tmp" && path.with_file_name("cur").is_dir()
+    let is_maildir_tmp = name == "tmp" && path.with_file_name("cur").is_dir();
+    (is_hidden && !is_maildir()) || is_maildir_tmp
 }
 
+/// The last component of a path, or an empty string if it has none.
 pub fn last_part(path: &Path) -> String {
     path.file_name()
         .map(|name| name.to_string_lossy().into_owned())

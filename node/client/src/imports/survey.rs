@@ -1,4 +1,5 @@
-//! Sends the senders of a mailbox to the node. The command line and the page both do this.
+//! Sends the senders that a mail archive shows to the node. The command line and the page both do
+//! this.
 
 use allod_api::{ImportSenders, ImportedJson};
 use allod_formats::import::mail::Survey;
@@ -9,6 +10,11 @@ use crate::{Client, ClientError};
 const SENT_AT_ONCE: usize = 1_000;
 
 /// Sends a survey to the node. The answer is that of an import, with the number of `mails`.
+///
+/// `import` is the whole id of an import that the senders join.
+///
+/// # Errors
+/// One of the requests fails. Those before it have taken effect.
 pub async fn send_survey(
     client: &Client,
     name: &str,
@@ -16,20 +22,21 @@ pub async fn send_survey(
     import: Option<&str>,
     dry_run: bool,
 ) -> Result<ImportedJson, ClientError> {
-    let mut all = ImportedJson {
+    let mut total = ImportedJson {
         import: import.map(str::to_owned),
         mails: Some(survey.mails),
         ..Default::default()
     };
+
     let mut senders = survey.senders.values();
     loop {
-        let some = Vec::from_iter(senders.by_ref().take(SENT_AT_ONCE).cloned());
-        let request = ImportSenders::new(name, some)
-            .import(all.import.as_ref())
+        let batch: Vec<_> = senders.by_ref().take(SENT_AT_ONCE).cloned().collect();
+        let request = ImportSenders::new(name, batch)
+            .import(total.import.as_ref())
             .dry_run(dry_run);
-        all.add(name, client.call(request).await?);
+        total.add(name, client.call(request).await?);
         if senders.len() == 0 {
-            return Ok(all);
+            return Ok(total);
         }
     }
 }

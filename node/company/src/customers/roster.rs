@@ -18,7 +18,7 @@ use std::{
 
 use allod_api::CustomerNameJson;
 use allod_app::{customer_numbers::link_numbers, server::Api};
-use allod_core::{failure::Failure, index::Index};
+use allod_core::failure::Failure;
 use allod_protocol::{
     exchanges::rights::{Request, RequestId},
     model::{
@@ -45,6 +45,7 @@ use allod_protocol::{
         tx::{StepError, Tx},
     },
 };
+use allod_search::Index;
 use indexmap::IndexMap;
 use itertools::Itertools;
 use memchr::memmem::Finder;

@@ -8,7 +8,7 @@ use allod_api::{
 };
 use allod_app::server::{
     Api, Reply, bad_parameter,
-    input::{field_path, read_purpose},
+    input::{field_path, read_purpose, require_purpose},
     internal,
 };
 use allod_core::failure::NodeRefusal;
@@ -184,7 +184,7 @@ pub async fn set_customer(api: Api, request: GatewaySetCustomer) -> Reply<Change
 }
 
 pub async fn used(api: Api, caller: Caller, request: GatewayUsed) -> Reply<GivenJson> {
-    let purpose = read_purpose(&request.purpose)?;
+    let purpose = require_purpose(&request.purpose)?;
     let needed = Scope::Read(purpose.clone());
     if !caller.key.scopes.contains(&needed) {
         return Err(NodeRefusal::LacksScope {

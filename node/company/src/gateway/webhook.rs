@@ -350,7 +350,8 @@ fn post(
         .map(sign)
         .collect::<Option<Vec<_>>>()?
         .join(" ");
-    let request = allod_core::computer::web::agent(ANSWER_WITHIN, reach, true)
+    let proxy = allod_core::computer::web::SystemProxy::Ignore;
+    let request = allod_core::computer::web::agent(ANSWER_WITHIN, reach, proxy)
         .post(&bell.webhook.url)
         .config();
 

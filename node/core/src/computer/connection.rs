@@ -6,7 +6,7 @@ use std::{io::Read as _, sync::Mutex, time::Duration};
 use http::Request;
 use ureq::{Agent, AsSendBody};
 
-use super::web;
+use super::web::{self, SystemProxy};
 use crate::{
     http_client::{Connection, HttpCall, Reach, Route, WebError},
     system::{BoxFuture, locked},
@@ -15,6 +15,7 @@ use crate::{
 /// An agent's own time limit. Each call replaces it.
 const DEFAULT_WITHIN: Duration = Duration::from_secs(15);
 
+/// The HTTP clients for one route to the markets.
 pub(super) struct Agents {
     route: Route,
     shared: Agent,
@@ -23,12 +24,18 @@ pub(super) struct Agents {
 }
 
 impl Agents {
+    /// Returns `None` if the route's proxy has an unusable URL.
     pub(super) fn new(route: Route) -> Option<Self> {
         Some(Self {
             shared: agent(&route)?,
             route,
             idle: Mutex::default(),
         })
+    }
+
+    /// Takes an idle agent, or creates one.
+    fn take_dedicated(&self) -> Option<Agent> {
+        locked(&self.idle).pop().or_else(|| agent(&self.route))
     }
 }
 
@@ -41,54 +48,39 @@ impl Connection for Agents {
             is_long_poll,
         } = call;
         Box::pin(async move {
-            let own = || {
-                locked(&self.idle)
-                    .pop()
-                    .or_else(|| agent(&self.route))
-                    .ok_or(WebError::NotAllowed)
-            };
             let agent = if is_long_poll {
-                own()?
+                self.take_dedicated().ok_or(WebError::NotAllowed)?
             } else {
                 self.shared.clone()
             };
             let mut interrupter = Interrupter(is_long_poll.then(|| agent.clone()));
-            let (done, answer) = tokio::sync::oneshot::channel();
 
+            let (sender, answer) = tokio::sync::oneshot::channel();
             let call = move || {
-                let answer = match request.into_parts() {
-                    (head, None) => exchange(
-                        &agent,
-                        Request::from_parts(head, ()),
-                        within,
-                        answer_max_bytes,
-                    ),
-                    (head, Some(body)) => exchange(
-                        &agent,
-                        Request::from_parts(head, body),
-                        within,
-                        answer_max_bytes,
-                    ),
-                };
+                let answer = exchange_with_optional_body(&agent, request, within, answer_max_bytes);
                 // Nobody waits if the caller gave up.
-                let _ = done.send(answer);
+                let _ = sender.send(answer);
             };
 
             std::thread::Builder::new()
                 .name("market".to_owned())
                 .spawn(call)
                 .map_err(|_| WebError::Unreachable)?;
+
             let answer = answer.await.unwrap_or(Err(WebError::Unreachable));
-            locked(&self.idle).extend(interrupter.0.take());
+            if let Some(agent) = interrupter.0.take() {
+                locked(&self.idle).push(agent);
+            }
             answer
         })
     }
 
     fn shut_down(&self) {
         let idle = std::mem::take(&mut *locked(&self.idle));
-        idle.into_iter()
-            .chain([self.shared.clone()])
-            .for_each(Agent::shutdown);
+        for agent in idle {
+            agent.shutdown();
+        }
+        self.shared.clone().shutdown();
     }
 }
 
@@ -97,30 +89,46 @@ struct Interrupter(Option<Agent>);
 
 impl Drop for Interrupter {
     fn drop(&mut self) {
-        self.0.take().into_iter().for_each(Agent::shutdown);
+        if let Some(agent) = self.0.take() {
+            agent.shutdown();
+        }
     }
 }
 
 fn agent(route: &Route) -> Option<Agent> {
     match route {
-        Route::Direct(reach) => Some(web::agent(DEFAULT_WITHIN, *reach, true)),
-        Route::Default => Some(web::agent(DEFAULT_WITHIN, Reach::Any, false)),
+        Route::Direct(reach) => Some(web::agent(DEFAULT_WITHIN, *reach, SystemProxy::Ignore)),
+        Route::Default => Some(web::agent(DEFAULT_WITHIN, Reach::Any, SystemProxy::Use)),
         Route::Proxy(proxy) => web::agent_through(DEFAULT_WITHIN, proxy),
     }
 }
 
+fn exchange_with_optional_body(
+    agent: &Agent,
+    request: Request<Option<impl AsSendBody>>,
+    timeout: Duration,
+    max_bytes: u64,
+) -> Result<(u16, Vec<u8>), WebError> {
+    match request.into_parts() {
+        (head, None) => exchange(agent, Request::from_parts(head, ()), timeout, max_bytes),
+        (head, Some(body)) => exchange(agent, Request::from_parts(head, body), timeout, max_bytes),
+    }
+}
+
+/// Sends the request, and returns the status with at most `max_bytes` of the body.
 fn exchange(
     agent: &Agent,
     request: Request<impl AsSendBody>,
-    within: Duration,
+    timeout: Duration,
     max_bytes: u64,
 ) -> Result<(u16, Vec<u8>), WebError> {
     let request = agent
         .configure_request(request)
-        .timeout_global(Some(within))
+        .timeout_global(Some(timeout))
         .http_status_as_error(false);
     let response = agent.run(request.build())?;
     let status = response.status().as_u16();
+
     let mut bytes = Vec::new();
     response
         .into_body()

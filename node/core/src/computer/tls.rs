@@ -48,8 +48,8 @@ struct Loaded {
 }
 
 impl Certificate {
-    /// Reads the two files, which may be one. An expired certificate is taken, since its server has
-    /// other work too.
+    /// Reads the two files, which may be the same. An expired certificate is accepted, since its
+    /// server has other work too.
     ///
     /// # Errors
     /// If a file can't be read or lacks its part, or if the key is not the certificate's.
@@ -70,6 +70,7 @@ impl Certificate {
         let read = tokio::task::spawn_blocking(move || {
             Loaded::from_files(&this.chain_file, &this.key_file)
         });
+
         let why = match read.await {
             Ok(Ok(new)) if new.expires_within(Duration::ZERO) => "it has expired",
             Ok(Ok(new)) => {
@@ -85,6 +86,7 @@ impl Certificate {
             },
             Ok(Err(_)) | Err(_) => "its file or its key's file can't be read",
         };
+
         self.is_renewal_refused.store(true, Ordering::Relaxed);
         tracing::error!(
             port,
@@ -112,8 +114,8 @@ impl Certificate {
     }
 }
 
-/// Makes a server's side of the TLS handshake, if the port has a certificate. The caller limits its
-/// time.
+/// Performs the server's side of the TLS handshake, if the port has a certificate. The caller sets
+/// the timeout.
 ///
 /// # Errors
 /// If the handshake fails.
@@ -130,29 +132,28 @@ pub async fn accept(
 
 impl Loaded {
     fn from_files(chain: &Path, key: &Path) -> Result<Self, NodeRefusal> {
-        let read = |path: &Path| {
-            let failed = |error: io::Error| NodeRefusal::HomeIo {
-                path: shown(path),
-                detail: error.to_string(),
-            };
-            std::fs::read(path).map(Zeroizing::new).map_err(failed)
-        };
         let unusable = |path: &Path, fault: &str| NodeRefusal::GatewayTls {
             path: shown(path),
             fault: fault.into(),
         };
-        let all = CertificateDer::pem_slice_iter(&read(chain)?)
+
+        let certificates = CertificateDer::pem_slice_iter(&read_secret_file(chain)?)
             .collect::<Result<Vec<_>, _>>()
             .unwrap_or_default();
-        let own = all
+        let own = certificates
             .first()
             .cloned()
             .ok_or_else(|| unusable(chain, "certificate"))?;
-        let secret =
-            PrivateKeyDer::from_pem_slice(&read(key)?).map_err(|_| unusable(key, "key"))?;
+        let private_key = PrivateKeyDer::from_pem_slice(&read_secret_file(key)?)
+            .map_err(|_| unusable(key, "key"))?;
+
         let config = ServerConfig::builder_with_provider(Arc::new(aws_lc_rs::default_provider()))
             .with_safe_default_protocol_versions()
-            .and_then(|config| config.with_no_client_auth().with_single_cert(all, secret))
+            .and_then(|config| {
+                config
+                    .with_no_client_auth()
+                    .with_single_cert(certificates, private_key)
+            })
             .map_err(|_| unusable(key, "other"))?;
         Ok(Self {
             config: Arc::new(config),
@@ -174,4 +175,13 @@ impl Loaded {
             ))
         )
     }
+}
+
+fn read_secret_file(path: &Path) -> Result<Zeroizing<Vec<u8>>, NodeRefusal> {
+    std::fs::read(path)
+        .map(Zeroizing::new)
+        .map_err(|error| NodeRefusal::HomeIo {
+            path: shown(path),
+            detail: error.to_string(),
+        })
 }

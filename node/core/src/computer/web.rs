@@ -18,6 +18,13 @@ use crate::http_client::{Reach, WebError, is_public};
 
 const REDIRECTS_MAX: usize = 3;
 
+/// Whether a client uses the proxy that the system's settings name.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SystemProxy {
+    Use,
+    Ignore,
+}
+
 impl From<ureq::Error> for WebError {
     fn from(error: ureq::Error) -> Self {
         match error {
@@ -32,36 +39,50 @@ impl From<ureq::Error> for WebError {
 pub async fn get(
     url: &str,
     max_bytes: u64,
-    within: Duration,
+    timeout: Duration,
     reach: Reach,
 ) -> Result<Vec<u8>, WebError> {
-    get_via(url, &[], max_bytes, within, reach).await
+    get_via(url, &[], max_bytes, timeout, reach).await
 }
 
-/// As [`get`], but also follows a redirect to one of the origins in `via`, such as
+/// Like [`get`], but also follows a redirect to one of `redirect_origins`, such as
 /// `https://files.example`.
 pub(super) async fn get_via(
     url: &str,
-    via: &[&str],
+    redirect_origins: &[&str],
     max_bytes: u64,
-    within: Duration,
+    timeout: Duration,
     reach: Reach,
 ) -> Result<Vec<u8>, WebError> {
-    let via: Vec<String> = via.iter().map(|origin| (*origin).to_owned()).collect();
+    let origins: Vec<String> = redirect_origins
+        .iter()
+        .map(|origin| (*origin).to_owned())
+        .collect();
     let uri: Uri = url.parse().map_err(|_| WebError::NotAllowed)?;
-    let fetched = tokio::task::spawn_blocking(move || fetch(uri, &via, max_bytes, within, reach));
-    tokio::time::timeout(within, fetched)
-        .await
-        .ok()
-        .and_then(Result::ok)
-        .unwrap_or(Err(WebError::Unreachable))
+    run_blocking(timeout, move || {
+        fetch(uri, &origins, max_bytes, timeout, reach)
+    })
+    .await
 }
 
+/// Runs a request on the blocking thread pool. A timeout or a panic counts as unreachable.
+async fn run_blocking<T: Send + 'static>(
+    timeout: Duration,
+    request: impl FnOnce() -> Result<T, WebError> + Send + 'static,
+) -> Result<T, WebError> {
+    match tokio::time::timeout(timeout, tokio::task::spawn_blocking(request)).await {
+        Ok(Ok(result)) => result,
+        _ => Err(WebError::Unreachable),
+    }
+}
+
+/// Fetches a body, and follows redirects within its origin or to one of `redirect_origins`. Plain
+/// HTTP is allowed only on this machine.
 fn fetch(
     mut uri: Uri,
-    via: &[String],
+    redirect_origins: &[String],
     max_bytes: u64,
-    within: Duration,
+    timeout: Duration,
     reach: Reach,
 ) -> Result<Vec<u8>, WebError> {
     let is_local = matches!(uri.host(), Some("localhost" | "127.0.0.1" | "[::1]"));
@@ -70,34 +91,32 @@ fn fetch(
         (Some("http"), Some(host)) if is_local && reach == Reach::Any => format!("http://{host}"),
         _ => return Err(WebError::NotAllowed),
     };
-    let agent = agent(within, reach, is_local);
+    let proxy = if is_local {
+        SystemProxy::Ignore
+    } else {
+        SystemProxy::Use
+    };
+    let agent = agent(timeout, reach, proxy);
+
     for _ in 0..=REDIRECTS_MAX {
         let response = agent.get(&uri).call()?;
         if !response.status().is_redirection() {
-            let mut body = response.into_body().into_reader().take(max_bytes + 1);
-            let mut bytes = Vec::new();
-            body.read_to_end(&mut bytes)
-                .map_err(|_| WebError::Unreachable)?;
-            return if bytes.len() as u64 > max_bytes {
-                Err(WebError::TooLarge)
-            } else {
-                Ok(bytes)
-            };
+            return read_limited(response.into_body().into_reader(), max_bytes);
         }
 
-        let to = response
+        let location = response
             .headers()
             .get("location")
-            .and_then(|to| to.to_str().ok())
+            .and_then(|location| location.to_str().ok())
             .unwrap_or_default();
-        if let Some(other) = via
+        if let Some(other) = redirect_origins
             .iter()
-            .find(|other| to.starts_with(&format!("{other}/")))
+            .find(|other| location.starts_with(&format!("{other}/")))
         {
             origin.clone_from(other);
         }
 
-        let path = to.strip_prefix(&origin).unwrap_or(to);
+        let path = location.strip_prefix(&origin).unwrap_or(location);
         if !path.starts_with('/') || path.starts_with("//") {
             break;
         }
@@ -109,39 +128,43 @@ fn fetch(
     Err(WebError::Redirected)
 }
 
+fn read_limited(body: impl Read, max_bytes: u64) -> Result<Vec<u8>, WebError> {
+    let mut bytes = Vec::new();
+    body.take(max_bytes + 1)
+        .read_to_end(&mut bytes)
+        .map_err(|_| WebError::Unreachable)?;
+    if bytes.len() as u64 > max_bytes {
+        return Err(WebError::TooLarge);
+    }
+    Ok(bytes)
+}
+
 /// Unsubscribes at `url` as RFC 8058 says: one POST with a fixed body, and no redirect. A stranger
 /// chose the address, so it must be within [`Reach::PublicOnly`].
-pub async fn post_one_click(url: &str, within: Duration) -> Result<(), WebError> {
+pub async fn post_one_click(url: &str, timeout: Duration) -> Result<(), WebError> {
     let uri = url
         .parse()
         .ok()
         .filter(|uri: &Uri| uri.scheme_str() == Some("https"))
         .ok_or(WebError::NotAllowed)?;
-    let posted = tokio::task::spawn_blocking(move || {
-        let request = agent(within, Reach::PublicOnly, true).post(uri);
-        match request
-            .send_form([("List-Unsubscribe", "One-Click")])?
-            .status()
-            .is_redirection()
-        {
-            true => Err(WebError::Redirected),
-            false => Ok(()),
-        }
-    });
 
-    tokio::time::timeout(within, posted)
-        .await
-        .ok()
-        .and_then(Result::ok)
-        .unwrap_or(Err(WebError::Unreachable))
+    run_blocking(timeout, move || {
+        let request = agent(timeout, Reach::PublicOnly, SystemProxy::Ignore).post(uri);
+        let response = request.send_form([("List-Unsubscribe", "One-Click")])?;
+        if response.status().is_redirection() {
+            return Err(WebError::Redirected);
+        }
+        Ok(())
+    })
+    .await
 }
 
-/// A blocking client that follows no redirect. With [`Reach::PublicOnly`] it refuses private
-/// addresses as a bad URI. If `is_direct`, it ignores the system's proxy.
+/// Builds a blocking client that follows no redirect. With [`Reach::PublicOnly`] it rejects private
+/// addresses as a bad URI, and never uses a proxy.
 #[must_use]
-pub fn agent(within: Duration, reach: Reach, is_direct: bool) -> Agent {
-    let mut config = config(within);
-    if is_direct || reach == Reach::PublicOnly {
+pub fn agent(timeout: Duration, reach: Reach, proxy: SystemProxy) -> Agent {
+    let mut config = config(timeout);
+    if proxy == SystemProxy::Ignore || reach == Reach::PublicOnly {
         // A proxy would resolve the name itself, where its addresses cannot be checked.
         config = config.proxy(None);
     }
@@ -150,17 +173,17 @@ pub fn agent(within: Duration, reach: Reach, is_direct: bool) -> Agent {
 
 /// Like [`agent`], but every request goes through this proxy, which also resolves the names. `None`
 /// if its URL is unusable.
-pub(super) fn agent_through(within: Duration, proxy: &str) -> Option<Agent> {
+pub(super) fn agent_through(timeout: Duration, proxy: &str) -> Option<Agent> {
     // With plain `socks5`, our own name server would learn which host is asked.
     let proxy = ureq::Proxy::new(&proxy.replacen("socks5://", "socks5h://", 1)).ok()?;
     Some(Agent::with_parts(
-        config(within).proxy(Some(proxy)).build(),
+        config(timeout).proxy(Some(proxy)).build(),
         DefaultConnector::default(),
         Reach::Any,
     ))
 }
 
-fn config(within: Duration) -> ConfigBuilder<AgentScope> {
+fn config(timeout: Duration) -> ConfigBuilder<AgentScope> {
     let tls = TlsConfig::builder()
         .root_certs(RootCerts::PlatformVerifier)
         .unversioned_rustls_crypto_provider(
@@ -168,7 +191,7 @@ fn config(within: Duration) -> ConfigBuilder<AgentScope> {
         );
     Config::builder()
         .tls_config(tls.build())
-        .timeout_global(Some(within))
+        .timeout_global(Some(timeout))
         .max_redirects(0)
         .user_agent("allod")
 }

@@ -86,14 +86,17 @@ impl From<ImportError> for Failure {
 }
 
 /// The failure for a file without records. It includes the first skip, if there is one.
-fn nothing_found(looks_like: LooksLike, first: Option<&Skipped>) -> Failure {
-    let skip = first.map(Skipped::id).unwrap_or_default().to_owned();
+fn nothing_found(looks_like: LooksLike, first_skipped: Option<&Skipped>) -> Failure {
+    let skip = first_skipped
+        .map(Skipped::id)
+        .unwrap_or_default()
+        .to_owned();
     let mut failure = Failure::from(NodeRefusal::ImportNothing {
         looks_like: looks_like.as_str().to_owned(),
         skip,
     });
     failure
         .facts
-        .extend(first.map(Skipped::facts).unwrap_or_default());
+        .extend(first_skipped.map(Skipped::facts).unwrap_or_default());
     failure
 }

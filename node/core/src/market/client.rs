@@ -59,7 +59,7 @@ pub enum MarketError {
 }
 
 impl MarketError {
-    /// The failure that a person reads. It repeats none of the market's own words.
+    /// The failure that a person reads. It repeats none of the market's own text.
     #[must_use]
     pub fn at(&self, market: &MarketUrl) -> Failure {
         let market = market.to_string();
@@ -101,7 +101,7 @@ struct Shared {
 }
 
 impl Client {
-    /// Contacts nobody yet.
+    /// Creates a client without contacting the market.
     #[must_use]
     pub fn new(environment: &'static dyn Environment, access: &MarketAccess) -> Self {
         Self::under(environment, access, Lease::default())
@@ -114,17 +114,14 @@ impl Client {
         access: &MarketAccess,
         lease: Lease,
     ) -> Self {
-        let last = Mutex::default();
-        let limit = Mutex::default();
-        let posts = Semaphore::new(POSTS_AT_ONCE);
         let connection = route(access, environment).and_then(|route| environment.connect(route));
         Self(Arc::new(Shared {
             access: access.clone(),
             connection,
             environment,
-            posts,
-            last,
-            limit,
+            posts: Semaphore::new(POSTS_AT_ONCE),
+            last: Mutex::default(),
+            limit: Mutex::default(),
             lease,
         }))
     }
@@ -132,10 +129,9 @@ impl Client {
     /// Cuts its connections. Every later call of it and its clones fails.
     pub(super) fn shut_down(&self) {
         self.0.posts.close();
-        self.0
-            .connection
-            .iter()
-            .for_each(|connection| connection.shut_down());
+        if let Some(connection) = &self.0.connection {
+            connection.shut_down();
+        }
     }
 
     #[must_use]
@@ -146,9 +142,12 @@ impl Client {
     /// Whether the market answered the last call, if that ended within this time.
     #[must_use]
     pub fn answered_within(&self, time: Duration) -> Option<bool> {
-        let last = *locked(&self.0.last);
-        last.filter(|(at, _)| at.elapsed() <= time)
-            .map(|(_, answered)| answered)
+        let (ended_at, answered) = (*locked(&self.0.last))?;
+        if ended_at.elapsed() <= time {
+            Some(answered)
+        } else {
+            None
+        }
     }
 
     /// Whether the market refused a call within this time, for a limit that stops all our posts or
@@ -164,6 +163,7 @@ impl Client {
         about.unwrap_or_else(|| self.noted(Err(MarketError::Unreachable)))
     }
 
+    /// Fetches the market's description of itself.
     pub async fn about(&self) -> Result<About, MarketError> {
         let about: About = self
             .call(Method::GET, "market".to_owned(), None, Vec::new(), 0)
@@ -177,38 +177,30 @@ impl Client {
 
     /// Opens a box, or renews it.
     pub async fn open(&self, secret: &BoxSecret) -> Result<Opened, MarketError> {
-        self.call(
-            Method::PUT,
-            box_path(secret.name()),
-            Some(secret),
-            Vec::new(),
-            0,
-        )
-        .await
+        let path = box_path(secret.name());
+        self.call(Method::PUT, path, Some(secret), Vec::new(), 0)
+            .await
     }
 
     /// Closes a box, with its wish. One that is not there counts as closed.
     pub async fn close(&self, secret: &BoxSecret) -> Result<(), MarketError> {
-        self.call::<IgnoredAny>(
-            Method::DELETE,
-            box_path(secret.name()),
-            Some(secret),
-            Vec::new(),
-            0,
-        )
-        .await
-        .map(drop)
+        let path = box_path(secret.name());
+        self.call::<IgnoredAny>(Method::DELETE, path, Some(secret), Vec::new(), 0)
+            .await?;
+        Ok(())
     }
 
     /// Posts to somebody's box. Posting the same bytes again changes nothing, unless they are a
     /// frame.
     pub async fn post(&self, to: BoxName, post: Vec<u8>) -> Result<Posted, MarketError> {
-        let turn = self
+        let permit = self
             .0
             .environment
             .timeout(ANSWER_WITHIN, self.0.posts.acquire())
             .await;
-        let _turn = turn.and_then(Result::ok).ok_or(MarketError::Unreachable)?;
+        let _permit = permit
+            .and_then(Result::ok)
+            .ok_or(MarketError::Unreachable)?;
         self.call(Method::POST, box_path(to), None, post, 0).await
     }
 
@@ -231,12 +223,12 @@ impl Client {
         boxes: &[(BoxSecret, Option<String>)],
         wait: Duration,
     ) -> Result<Mail, MarketError> {
-        let one = |(secret, after): &(BoxSecret, Option<String>)| ReadBox {
+        let to_request = |(secret, after): &(BoxSecret, Option<String>)| ReadBox {
             secret: HEXLOWER.encode(secret.expose()),
             after: after.clone(),
         };
         let read = Read {
-            boxes: boxes.iter().map(one).collect(),
+            boxes: boxes.iter().map(to_request).collect(),
             wait_s: wait.as_secs().min(WAIT_MAX_S),
         };
         let body = serde_json::to_vec(&read).map_err(|_| MarketError::NotAllowed)?;
@@ -244,16 +236,12 @@ impl Client {
             .await
     }
 
-    /// The version of the backup that this secret has. A market of an earlier program knows none.
+    /// Fetches the version of the backup that this secret has. A market that runs an earlier
+    /// program knows none.
     pub async fn backup_version(&self, secret: &BoxSecret) -> Result<BackupVersion, MarketError> {
+        let path = backup_path(secret) + "/version";
         match self
-            .call(
-                Method::GET,
-                backup_path(secret) + "/version",
-                Some(secret),
-                Vec::new(),
-                0,
-            )
+            .call(Method::GET, path, Some(secret), Vec::new(), 0)
             .await
         {
             Ok(StoredVersion { version }) => {
@@ -283,22 +271,17 @@ impl Client {
             backup_path(secret)
         );
         self.call::<IgnoredAny>(Method::PUT, path, Some(secret), backup, 0)
-            .await
-            .map(drop)
+            .await?;
+        Ok(())
     }
 
     /// Fetches a backup, if there is one.
     pub async fn backup(&self, secret: &BoxSecret) -> Result<Option<Vec<u8>>, MarketError> {
-        match self
-            .call(
-                Method::GET,
-                backup_path(secret),
-                Some(secret),
-                Vec::new(),
-                BACKUP_WAIT_S,
-            )
-            .await
-        {
+        let path = backup_path(secret);
+        let answer = self
+            .call(Method::GET, path, Some(secret), Vec::new(), BACKUP_WAIT_S)
+            .await;
+        match answer {
             Ok(Backup { body }) => BASE64
                 .decode(body.as_bytes())
                 .map(Some)
@@ -322,8 +305,8 @@ impl Client {
     ) -> Result<(), MarketError> {
         let path = format!("{}?expected={expected}", backup_path(secret));
         self.call::<IgnoredAny>(Method::DELETE, path, Some(secret), Vec::new(), 0)
-            .await
-            .map(drop)
+            .await?;
+        Ok(())
     }
 
     /// Reads one page of a board.
@@ -337,16 +320,12 @@ impl Client {
             return Err(MarketError::NotAMarket);
         }
 
-        self.call(
-            Method::GET,
-            format!("boards/{board}?after={after}"),
-            None,
-            Vec::new(),
-            0,
-        )
-        .await
+        let path = format!("boards/{board}?after={after}");
+        self.call(Method::GET, path, None, Vec::new(), 0).await
     }
 
+    /// Waits for the lease, sends one request, and parses its answer. `wait_s` is how long the
+    /// market may hold the answer back.
     async fn call<T: DeserializeOwned>(
         &self,
         method: Method,
@@ -360,34 +339,14 @@ impl Client {
         }
 
         let connection = self.0.connection.as_ref().ok_or(MarketError::NotAllowed)?;
-        let content = if path == "read" {
-            "application/json"
-        } else {
-            "application/octet-stream"
-        };
-        let mut request = Request::builder()
-            .method(&method)
-            .uri(format!("{}/v1/{path}", self.url()));
-
-        if let Some(secret) = secret {
-            request = request.header(
-                "authorization",
-                format!("Bearer {}", HEXLOWER.encode(secret.expose())),
-            );
-        }
-
-        let within = ANSWER_WITHIN + Duration::from_secs(wait_s) + time_to_carry(body.len());
-        let request = match method {
-            Method::GET | Method::DELETE => request.body(None),
-            _ => request.header("content-type", content).body(Some(body)),
-        };
-        let Ok(request) = request else {
+        let timeout = ANSWER_WITHIN + Duration::from_secs(wait_s) + time_to_carry(body.len());
+        let Ok(request) = self.build_request(method, &path, secret, body) else {
             return self.noted(Err(MarketError::NotAllowed));
         };
 
         let call = HttpCall {
             request,
-            within,
+            within: timeout,
             answer_max_bytes: ANSWER_MAX_BYTES,
             is_long_poll: wait_s > 0,
         };
@@ -398,6 +357,37 @@ impl Client {
         self.noted(answer.and_then(|(status, bytes)| parse_answer(status, &bytes)))
     }
 
+    fn build_request(
+        &self,
+        method: Method,
+        path: &str,
+        secret: Option<&BoxSecret>,
+        body: Vec<u8>,
+    ) -> http::Result<Request<Option<Vec<u8>>>> {
+        let mut request = Request::builder()
+            .method(&method)
+            .uri(format!("{}/v1/{path}", self.url()));
+        if let Some(secret) = secret {
+            request = request.header(
+                "authorization",
+                format!("Bearer {}", HEXLOWER.encode(secret.expose())),
+            );
+        }
+
+        if matches!(method, Method::GET | Method::DELETE) {
+            return request.body(None);
+        }
+        let content_type = if path == "read" {
+            "application/json"
+        } else {
+            "application/octet-stream"
+        };
+        request
+            .header("content-type", content_type)
+            .body(Some(body))
+    }
+
+    /// Records what a call's outcome shows about the market, and passes it on.
     fn noted<T>(&self, outcome: Result<T, MarketError>) -> Result<T, MarketError> {
         let answered = matches!(outcome, Ok(_) | Err(MarketError::Refused { .. }));
         *locked(&self.0.last) = Some((Instant::now(), answered));
@@ -418,14 +408,15 @@ pub(super) fn time_to_carry(bytes: usize) -> Duration {
     Duration::from_millis(bytes as u64 / BYTES_PER_MILLISECOND)
 }
 
+/// How a market is reached, or `None` if it may not be contacted.
 fn route(access: &MarketAccess, environment: &dyn Environment) -> Option<Route> {
-    let is_plain = access.url.as_str().starts_with("http:");
+    let is_plain_http = access.url.as_str().starts_with("http:");
     match &access.named_by {
-        NamedBy::Others if is_plain => environment
+        NamedBy::Others if is_plain_http => environment
             .is_local_trial()
             .then_some(Route::Direct(Reach::Any)),
         NamedBy::Others => Some(Route::Direct(Reach::PublicOnly)),
-        NamedBy::Us { proxy: None } if is_plain => Some(Route::Direct(Reach::Any)),
+        NamedBy::Us { proxy: None } if is_plain_http => Some(Route::Direct(Reach::Any)),
         NamedBy::Us { proxy: None } => Some(Route::Default),
         NamedBy::Us { proxy: Some(proxy) } => Some(Route::Proxy(proxy.clone())),
     }

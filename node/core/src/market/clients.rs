@@ -1,5 +1,5 @@
-//! The clients that a running node shares, so that connections to a market are reused and all learn
-//! when it is away.
+//! The clients that a running node shares, so that connections to a market are reused and all
+//! callers learn when it is unreachable.
 
 use std::{
     collections::HashMap,
@@ -62,22 +62,22 @@ impl Clients {
             .any(|client| client.url() == market && client.answered_within(within) == Some(false))
     }
 
-    /// Drops the clients that `stays` turns down, with their connections and proxy passwords, and
-    /// wakes the watchers.
-    pub fn retain(&self, stays: impl Fn(&MarketAccess) -> bool) {
-        locked(&self.cached).retain(|access, _| stays(access));
+    /// Drops the clients for which `keep` is false, with their connections and proxy passwords, and
+    /// wakes the subscribers.
+    pub fn retain(&self, keep: impl Fn(&MarketAccess) -> bool) {
+        locked(&self.cached).retain(|access, _| keep(access));
         self.changed.send_replace(());
     }
 
     /// Ends all contact: drops every client, and cuts the calls of those who still hold one.
     pub fn shut_down(&self) {
-        locked(&self.cached)
-            .drain()
-            .for_each(|(_, client)| client.shut_down());
+        for (_, client) in locked(&self.cached).drain() {
+            client.shut_down();
+        }
         self.changed.send_replace(());
     }
 
-    /// Wakes its holder when a market is added, changed or removed, and when the node is locked or
+    /// Subscribes to a market being added, changed or removed, and to the node being locked or
     /// unlocked.
     #[must_use]
     pub fn changes(&self) -> watch::Receiver<()> {

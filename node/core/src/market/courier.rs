@@ -2,12 +2,12 @@
 //! (`docs/PROTOCOL.md` §28).
 //!
 //! ```text
-//! engine ── orders ──▶ Office ── calls ────▶ market
-//!        ◀─ events ──         ◀─ outcomes ──
+//! engine ── orders ──▶ state machine ── calls ────▶ market
+//!        ◀─ events ──                ◀─ outcomes ──
 //! ```
 //!
-//! The office decides everything, without a clock or a network, and [`serve`] drives it. Nothing
-//! here logs a market, a box or a payload.
+//! The state machine decides everything, without a clock or a network, and [`serve`] drives it.
+//! Nothing here logs a market, a box or a payload.
 
 mod dials;
 mod limits;

@@ -15,9 +15,9 @@ pub const PAGE_MAX: usize = 100;
 /// A market adds no further item to an answer whose bodies have this many bytes.
 pub const ANSWER_BODIES_BYTES: usize = 2 << 20;
 
-/// The largest backup that a market keeps, and the name of that limit. A market that does not list
-/// it keeps none.
+/// The largest backup that a market stores.
 pub const BACKUP_MAX_BYTES: usize = 4 << 20;
+/// The name of that limit. A market that does not list it stores no backups.
 pub const BACKUP_LIMIT: &str = "backup_bytes";
 /// The limits at which a market refuses a backup that has grown, and would take a smaller one.
 pub const BACKUP_ROOM_LIMITS: [&str; 2] = ["backups_size_bytes", "backup_growth_a_day"];
@@ -76,7 +76,7 @@ pub struct Backup {
     pub body: String,
 }
 
-/// What its writer calls one upload of a backup. A market only compares it. It is written as 32
+/// The writer's name for one upload of a backup. A market only compares it. It is written as 32
 /// hexadecimal digits.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct BackupVersion(pub u128);
@@ -85,6 +85,7 @@ impl BackupVersion {
     /// There is no backup, or one that an earlier program stored.
     pub const NONE: Self = Self(0);
 
+    /// Reads 32 lower-case hexadecimal digits.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         from_hex(text).map(|bytes| Self(u128::from_be_bytes(bytes)))

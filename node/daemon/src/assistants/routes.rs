@@ -35,50 +35,61 @@ const WORDS_FOR_HERE: [&str; 7] = [
     "ici",
 ];
 
+/// The routes that list, add and remove assistants.
 pub fn routes() -> Routes {
     routes!("agents", [agent_list, agent_add, agent_remove])
 }
 
+/// Lists the connected assistants.
 async fn all(api: &Api) -> Reply<Vec<AgentJson>> {
+    // The gate is closed whenever an assistant is connected.
     if !api.node().gate.is_closed() {
         return Ok(Vec::new());
     }
 
     let home = api.home();
-    let seen = api.kept::<Seen>();
-    let command = std::env::current_exe()
-        .map_or_else(|_| "allod".to_owned(), |path| path.display().to_string());
-    let json = |(agent, peer, since): (agent::Agent, String, _)| AgentJson {
-        agent: peer,
-        id: agent.relationship.long(),
-        runs_at: agent.company.unwrap_or_else(|| RUNS_HERE.to_owned()),
-        since: Time(since),
-        seen: locked(&seen.0).contains(&AgentId::of(&agent.name)),
-        cut_off: check_passphrase_is_typed(api)
-            .err()
-            .map(|failure| failure.id.to_owned()),
-        // Linux adds this word after an update has replaced the program.
-        command: command.trim_end_matches(" (deleted)").to_owned(),
-        socket: socket_path(home, AgentId::of(&agent.name))
-            .display()
-            .to_string(),
-        // Clients start their servers with few environment variables, so the home is always named.
-        args: vec![
-            "mcp".into(),
-            agent.name,
-            "--home".into(),
-            home.display().to_string(),
-        ],
-    };
+    let active = api.kept::<Seen>();
+    let program = program_path();
 
-    Ok(api
-        .output(agent::List)
-        .await?
-        .into_iter()
-        .map(json)
-        .collect())
+    let mut agents = Vec::new();
+    for (agent, petname, since) in api.output(agent::List).await? {
+        let agent_id = AgentId::of(&agent.name);
+        let has_called = locked(&active.0).contains(&agent_id);
+        let refusal = check_passphrase_is_typed(api).err();
+
+        agents.push(AgentJson {
+            agent: petname,
+            id: agent.relationship.long(),
+            runs_at: agent.company.unwrap_or_else(|| RUNS_HERE.to_owned()),
+            since: Time(since),
+            seen: has_called,
+            cut_off: refusal.map(|failure| failure.id.to_owned()),
+            command: program.clone(),
+            socket: socket_path(home, agent_id).display().to_string(),
+            // Clients start their servers with few environment variables, so the home is always
+            // named.
+            args: vec![
+                "mcp".into(),
+                agent.name,
+                "--home".into(),
+                home.display().to_string(),
+            ],
+        });
+    }
+    Ok(agents)
 }
 
+/// The path with which an assistant starts this program.
+fn program_path() -> String {
+    let Ok(path) = std::env::current_exe() else {
+        return "allod".to_owned();
+    };
+    // Linux adds this word after an update has replaced the program.
+    let path = path.display().to_string();
+    path.trim_end_matches(" (deleted)").to_owned()
+}
+
+/// Finds an assistant by its petname or by the id of its relationship.
 async fn named(api: &Api, name: &str) -> Reply<AgentJson> {
     let found = all(api)
         .await?
@@ -110,25 +121,26 @@ pub async fn describe_ask(api: &Api, ask: &AskView, detail: &mut AskDetailJson) 
     detail.agent = asking(api, ask).await?;
     if detail.agent.is_some() {
         // A computed answer holds no text to clean, and keeps its type so that it can be formatted.
-        let stored = detail
-            .values
-            .iter_mut()
-            .filter(|field| field.source != SOURCE_COMPUTED);
-        stored.for_each(|field| field.value = handed(&field.value).into());
+        for field in &mut detail.values {
+            if field.source != SOURCE_COMPUTED {
+                field.value = handed(&field.value).into();
+            }
+        }
     }
     Ok(())
 }
 
 /// Refuses to grant an assistant's ask without the passphrase, even from a signed-in page.
 pub async fn check_unproved_answer(api: &Api, ask: &str) -> Reply<()> {
-    if api.node().gate.is_closed()
-        && let (ask, _) = api
-            .output(view::AskDetail {
-                ask: ask.to_owned(),
-            })
-            .await?
-        && asking(api, &ask).await?.is_some()
-    {
+    if !api.node().gate.is_closed() {
+        return Ok(());
+    }
+
+    let detail = view::AskDetail {
+        ask: ask.to_owned(),
+    };
+    let (ask, _) = api.output(detail).await?;
+    if asking(api, &ask).await?.is_some() {
         return Err(NodeRefusal::AgentGate {}.into());
     }
     Ok(())
@@ -163,23 +175,23 @@ async fn agent_add(
         return Err(NodeRefusal::AgentGate {}.into());
     }
 
-    let company =
-        Some(runs_at).filter(|place| !WORDS_FOR_HERE.contains(&place.to_lowercase().as_str()));
+    let runs_here = WORDS_FOR_HERE.contains(&runs_at.to_lowercase().as_str());
+    let company = if runs_here { None } else { Some(runs_at) };
     api.run(command::AddAgent {
         name: name.clone(),
         company,
     })
     .await?;
+
     locked(&api.kept::<Seen>().0).remove(&AgentId::of(&name));
     sockets::update(&api)?;
     named(&api, &name).await
 }
 
 async fn agent_remove(api: Api, RemoveAgent { name }: RemoveAgent) -> Reply<DoneJson> {
-    api.run(command::Forget {
-        peer: named(&api, &name).await?.id,
-    })
-    .await?;
+    let agent = named(&api, &name).await?;
+    api.run(command::Forget { peer: agent.id }).await?;
+
     sockets::update(&api)?;
     super::summary::sweep(api).await;
     Ok(DoneJson::done())

@@ -24,6 +24,7 @@ use crate::{
 /// own commands.
 const CONNECTIONS_MAX: usize = 8;
 
+/// The task that serves each assistant's socket.
 #[derive(Default)]
 struct Served(Mutex<BTreeMap<AgentId, AbortHandle>>);
 
@@ -31,16 +32,17 @@ struct Served(Mutex<BTreeMap<AgentId, AbortHandle>>);
 pub fn start(api: Api) {
     let mut agents = api.node().gate.agents.subscribe();
     let stopping = api.stopping();
-    let look = move || {
+    let refresh = move || {
         if let Err(failure) = update(&api) {
             tracing::warn!(id = failure.id, "an assistant's socket can't be opened");
         }
     };
-    look();
+
+    refresh();
     tokio::spawn(async move {
         loop {
             tokio::select! {
-                Ok(()) = agents.changed() => look(),
+            Ok(()) = agents.changed() => refresh(),
                 () = reached(stopping.clone()) => break,
             }
         }
@@ -50,36 +52,43 @@ pub fn start(api: Api) {
 /// Opens missing sockets, and removes those that belong to no assistant.
 pub fn update(api: &Api) -> Result<(), Failure> {
     let home = &api.node().home;
-    let served = api.kept::<Served>();
-    let mut served = locked(&served.0);
+    let tasks = api.kept::<Served>();
+    let mut tasks = locked(&tasks.0);
     let agents = api.node().gate.agents.borrow().clone();
-    served
-        .extract_if(.., |id, _| {
-            !agents.contains(id) || !socket_path(home, *id).exists()
-        })
-        .for_each(|(_, task)| task.abort());
 
-    for folder in
-        folders(home).filter(|folder| agents.iter().all(|id| !folder.ends_with(id.short())))
-    {
-        let _ = fs::remove_file(folder.join(SOCKET));
-        let _ = fs::remove_dir(folder);
+    tasks.retain(|id, task| {
+        let is_serving = agents.contains(id) && socket_path(home, *id).exists();
+        if !is_serving {
+            task.abort();
+        }
+        is_serving
+    });
+
+    for folder in folders(home) {
+        let is_in_use = agents.iter().any(|id| folder.ends_with(id.short()));
+        if !is_in_use {
+            let _ = fs::remove_file(folder.join(SOCKET));
+            let _ = fs::remove_dir(folder);
+        }
     }
 
-    for id in Vec::from_iter(agents.into_iter().filter(|id| !served.contains_key(id))) {
+    for id in agents {
+        if tasks.contains_key(&id) {
+            continue;
+        }
+
         let folder = home.join(id.short());
         create_directory(&folder).map_err(|error| Failure::io(&folder, &error))?;
         let socket = Socket::bind(&socket_path(home, id))?;
+
         let tools = crate::assistants::tools::router(api.clone(), id);
-        let pace = Pace {
+        let limits = Pace {
             connections_max: CONNECTIONS_MAX,
             file_max_bytes: 0,
             ..Pace::default()
         };
-        served.insert(
-            id,
-            tokio::spawn(serve(socket, own_user(), tools, pace, api.stopping())).abort_handle(),
-        );
+        let task = tokio::spawn(serve(socket, own_user(), tools, limits, api.stopping()));
+        tasks.insert(id, task.abort_handle());
     }
     Ok(())
 }

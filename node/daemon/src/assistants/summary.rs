@@ -6,13 +6,11 @@
 use std::cmp::Reverse;
 
 use allod_app::{books, server::Api};
-use allod_core::{
-    failure::Failure,
-    finance::{
-        Books,
-        contracts::{Contract, Rhythm},
-        sums::{Filter, Flow, Group, Step, Total},
-    },
+use allod_core::failure::Failure;
+use allod_finance::{
+    Books,
+    contracts::{Contract, Rhythm},
+    sums::{Filter, Flow, Group, Step, Total},
 };
 use allod_messages::{
     assistants::text::{VALUE_MAX_CHARS, visible},
@@ -27,10 +25,11 @@ use jiff::{Span, civil::Date};
 
 use super::preferences;
 
+/// How many months the summary of months goes back.
 const MONTHS: i64 = 24;
-/// A payee chooses its own name, and gets no room for orders to the model.
+/// A payee chooses its own name, so it is cut too short to hold instructions for the model.
 const NAME_MAX_CHARS: usize = 40;
-/// The room that is kept for "and 12 more".
+/// The characters that are reserved for "and 12 more".
 const MORE_MAX_CHARS: usize = 40;
 
 /// Held from writing a summary until the ask that covers it exists, so that it is not removed in
@@ -41,18 +40,17 @@ pub struct SweepLock(pub tokio::sync::Mutex<()>);
 /// Returns the text of each summary among these paths. There is one even without payments, so that
 /// nothing about an ask depends on them.
 pub async fn texts(api: &Api, paths: &[FieldPath]) -> Result<Vec<(FieldPath, Value)>, Failure> {
-    let wanted = Vec::from_iter(
-        paths
-            .iter()
-            .filter_map(|path| Some((path.clone(), Summary::at(path)?))),
-    );
-    if wanted.is_empty() {
+    let requested: Vec<_> = paths
+        .iter()
+        .filter_map(|path| Some((path.clone(), Summary::at(path)?)))
+        .collect();
+    if requested.is_empty() {
         return Ok(Vec::new());
     }
 
     let books = books::books(api).await?;
     let locale = preferences::of(api).locale();
-    Ok(wanted
+    Ok(requested
         .into_iter()
         .map(|(path, summary)| (path, Value::text(text(&locale, &books, summary))))
         .collect())
@@ -60,12 +58,13 @@ pub async fn texts(api: &Api, paths: &[FieldPath]) -> Result<Vec<(FieldPath, Val
 
 /// Removes the summaries that are neither asked for nor lent.
 pub async fn sweep(api: Api) {
-    let turn = api.kept::<SweepLock>();
-    let _turn = turn.0.lock().await;
+    let lock = api.kept::<SweepLock>();
+    let _guard = lock.0.lock().await;
     // This fails while the node is locked or the disk is full, and the next sweep makes up for it.
     let _ = api.run(Renew(Vec::new())).await;
 }
 
+/// Writes a summary as one line of at most [`VALUE_MAX_CHARS`] characters.
 fn text(locale: &Locale, books: &Books, summary: Summary) -> String {
     let today = locale.day_ahead(0);
     let (id, items, month) = match summary {
@@ -86,11 +85,11 @@ fn text(locale: &Locale, books: &Books, summary: Summary) -> String {
     }
 
     let mut line = visible(&lead);
-    for (place, item) in items.iter().map(|item| visible(item)).enumerate() {
-        line.push_str(if place == 0 { " " } else { "; " });
+    for (index, item) in items.iter().map(|item| visible(item)).enumerate() {
+        line.push_str(if index == 0 { " " } else { "; " });
         if line.chars().count() + item.chars().count() + MORE_MAX_CHARS > VALUE_MAX_CHARS {
             return line
-                + &visible(&locale.text(msg!("agent-summary-more", count = items.len() - place)));
+                + &visible(&locale.text(msg!("agent-summary-more", count = items.len() - index)));
         }
         line.push_str(&item);
     }
@@ -105,73 +104,72 @@ fn money(locale: &Locale, total: &Total<'_>) -> String {
     locale.money(total.amount.round_dp(2), total.currency)
 }
 
-/// The most expensive come first, so that only the cheapest can be left out.
+/// Describes each regular payment. The most expensive come first, so that only the cheapest can be
+/// left out.
 fn regular(locale: &Locale, books: &Books) -> Vec<String> {
-    let item = |contract: &Contract| {
-        let (id, every) = match contract.rhythm {
-            Rhythm::Weeks(weeks) => ("agent-summary-weekly", weeks),
-            Rhythm::Months(1) if contract.per_year < 12 => {
-                ("agent-summary-paused", contract.per_year)
-            }
-            Rhythm::Months(months) => ("agent-summary-monthly", months),
-        };
-        let mut name = contract.name.replace([';', '"', '“', '”', '«', '»'], " ");
-        if let Some((end, _)) = name.char_indices().nth(NAME_MAX_CHARS) {
-            name.replace_range(end.., "…");
-        }
-
-        let amount = locale.money(contract.price, &contract.currency);
-        locale.text(msg!(
-            id,
-            name,
-            amount,
-            every,
-            day = contract.next.to_string()
-        ))
-    };
     books
         .contracts
         .iter()
         .sorted_by_cached_key(|contract| Reverse(contract.yearly()))
-        .map(item)
+        .map(|contract| describe_contract(locale, contract))
         .collect()
 }
 
-/// The months that have payments, newest first.
-fn months(locale: &Locale, books: &Books, today: Date) -> Vec<String> {
-    let item = |back: i64| {
-        let first = today
-            .first_of_month()
-            .saturating_sub(Span::new().months(back));
-        let [spent, earned] = [Flow::Spending, Flow::Income].map(|flow| {
-            let totals = books.totals(
-                &Filter::of(flow, first..=first.last_of_month()),
-                Step::Whole,
-                Group::Nothing,
-            );
-            totals.iter().map(|total| money(locale, total)).join(" + ")
-        });
-        let has_payments = !spent.is_empty() || !earned.is_empty();
-        let [spent, earned] =
-            [spent, earned].map(|sum| if sum.is_empty() { "0".to_owned() } else { sum });
-
-        has_payments.then(|| {
-            locale.text(msg!(
-                "agent-summary-sums",
-                month = month_text(first),
-                spent,
-                earned
-            ))
-        })
+fn describe_contract(locale: &Locale, contract: &Contract) -> String {
+    let (id, every) = match contract.rhythm {
+        Rhythm::Weeks(weeks) => ("agent-summary-weekly", weeks),
+        Rhythm::Months(1) if contract.per_year < 12 => ("agent-summary-paused", contract.per_year),
+        Rhythm::Months(months) => ("agent-summary-monthly", months),
     };
-    (0..MONTHS).filter_map(item).collect()
+
+    let mut name = contract.name.replace([';', '"', '“', '”', '«', '»'], " ");
+    if let Some((end, _)) = name.char_indices().nth(NAME_MAX_CHARS) {
+        name.replace_range(end.., "…");
+    }
+
+    let amount = locale.money(contract.price, &contract.currency);
+    let day = contract.next.to_string();
+    locale.text(msg!(id, name, amount, every, day))
 }
 
-/// The largest come first.
-fn categories(locale: &Locale, books: &Books, first: Date) -> Vec<String> {
-    let filter = Filter::of(Flow::Spending, first..=first.last_of_month());
+/// Describes each month that has payments, newest first.
+fn months(locale: &Locale, books: &Books, today: Date) -> Vec<String> {
+    let or_zero = |sum: String| if sum.is_empty() { "0".to_owned() } else { sum };
+
+    let mut items = Vec::new();
+    for months_ago in 0..MONTHS {
+        let first_day = today
+            .first_of_month()
+            .saturating_sub(Span::new().months(months_ago));
+        let spent = format_month_total(locale, books, Flow::Spending, first_day);
+        let earned = format_month_total(locale, books, Flow::Income, first_day);
+        if spent.is_empty() && earned.is_empty() {
+            continue;
+        }
+
+        items.push(locale.text(msg!(
+            "agent-summary-sums",
+            month = month_text(first_day),
+            spent = or_zero(spent),
+            earned = or_zero(earned)
+        )));
+    }
+    items
+}
+
+/// A month's total in each currency, joined by `+`. It is empty if there is no payment.
+fn format_month_total(locale: &Locale, books: &Books, flow: Flow, first_day: Date) -> String {
+    let filter = Filter::of(flow, first_day..=first_day.last_of_month());
+    let totals = books.totals(&filter, Step::Whole, Group::Nothing);
+    totals.iter().map(|total| money(locale, total)).join(" + ")
+}
+
+/// Describes a month's spending in each category, largest first.
+fn categories(locale: &Locale, books: &Books, first_day: Date) -> Vec<String> {
+    let filter = Filter::of(Flow::Spending, first_day..=first_day.last_of_month());
     let mut totals = books.totals(&filter, Step::Whole, Group::Category);
     totals.sort_by_key(|total| Reverse(total.amount));
+
     let name = |total: &Total<'_>| locale.text(format!("insights-group-{}", total.group));
     totals
         .iter()

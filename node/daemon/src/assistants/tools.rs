@@ -114,6 +114,7 @@ struct ReadValue {
     source: &'static str,
 }
 
+/// The assistant behind a socket.
 #[derive(Clone)]
 struct Caller {
     api: Api,
@@ -135,6 +136,7 @@ async fn call(
     check_passphrase_is_typed(&caller.api)?;
     locked(&caller.api.kept::<Seen>().0).insert(caller.id);
     summary::sweep(caller.api.clone()).await;
+
     let answer = match uri.path() {
         "/ask" => caller.ask(serde_json::from_slice(&body)?).await,
         "/lent" => caller.lent().await,
@@ -150,18 +152,20 @@ async fn call(
 }
 
 impl Caller {
+    /// Runs a command in the engine on behalf of this assistant.
     async fn run<C: Command>(&self, command: C) -> Result<C::Output, Failure> {
         self.api.output(command::AsAgent(self.id, command)).await
     }
 
+    /// Asks the person to lend fields, if the arguments and the rate of asks are within the limits.
     async fn ask(&self, ask: Ask) -> Result<ToolAnswer, Denied> {
         let now = self.api.now();
         let reason = visible(&ask.reason).trim().to_owned();
-        let span = ask
+        let duration = ask
             .minutes
             .map_or(AGENT_LOAN, |minutes| Duration::from_secs(60) * minutes);
-        if span.is_zero()
-            || span > AGENT_LOAN_MAX
+        if duration.is_zero()
+            || duration > AGENT_LOAN_MAX
             || !(1..=REASON_MAX_CHARS).contains(&reason.chars().count())
         {
             return Err(BAD_ARGUMENTS);
@@ -173,22 +177,21 @@ impl Caller {
             selectors: paths.iter().cloned().map(Selector::Field).collect(),
             purpose: Purpose::parse(ask.purpose.as_deref().unwrap_or("service"))
                 .map_err(|_| BAD_ARGUMENTS)?,
-            until: Some(now.after(span)),
+            until: Some(now.after(duration)),
             mode: Mode::Reference,
             terms: None,
         };
-        let (asks, _) = self.run(Borrowed).await?;
 
-        if asks
-            .get(ASKS_PER_HOUR - 1)
-            .is_some_and(|ask| now.since(ask.at) < Duration::from_secs(3_600))
-        {
+        // Asks come newest first, so the limit is reached if this one is less than an hour old.
+        let (asks, _) = self.run(Borrowed).await?;
+        let oldest_counted = asks.get(ASKS_PER_HOUR - 1);
+        if oldest_counted.is_some_and(|ask| now.since(ask.at) < Duration::from_secs(3_600)) {
             return Err(TOO_MANY);
         }
 
         let summaries = summary::texts(&self.api, &paths).await?;
-        let turn = self.api.kept::<summary::SweepLock>();
-        let _turn = turn.0.lock().await;
+        let sweep_lock = self.api.kept::<summary::SweepLock>();
+        let _guard = sweep_lock.0.lock().await;
         if !summaries.is_empty() {
             self.api.run(Renew(summaries)).await?;
         }
@@ -200,17 +203,19 @@ impl Caller {
             benefit: None,
         };
         let ask = self.run(command).await?;
-        let next = "Tell the person that a question waits in Allod. They answer there, not in this chat. \
-                    Then call lent.";
+        let next = "Tell the person that a question waits in Allod. \
+                    They answer there, not in this chat. Then call lent.";
         Ok(ToolAnswer::Asked { ask, next })
     }
 
+    /// Lists the recent and the active asks, and the fields that are lent.
     async fn lent(&self) -> Result<ToolAnswer, Denied> {
         let (asks, loans) = self.run(Borrowed).await?;
+
         let asks = asks
             .iter()
             .enumerate()
-            .filter(|(place, ask)| *place < ASKS_LISTED || is_running(ask, &loans));
+            .filter(|(index, ask)| *index < ASKS_LISTED || is_running(ask, &loans));
         let asks = asks.map(|(_, ask)| ListedAsk {
             ask: ask.ask.clone(),
             state: ask.state.as_str(),
@@ -220,70 +225,67 @@ impl Caller {
             purpose: loan.purpose.as_str().to_owned(),
             until: loan.until.map(known_time),
         });
+
         Ok(ToolAnswer::Lent {
             asks: asks.collect(),
             fields: fields.collect(),
         })
     }
 
+    /// Reads fields that are lent to this assistant.
     async fn read(&self, read: Read) -> Result<ToolAnswer, Denied> {
         let mut paths = paths(&read.fields)?;
         let (asks, loans) = self.run(Borrowed).await?;
-        let loan = |path: &FieldPath| loans.iter().find(|loan| loan.field == path.text());
+        let find_loan = |path: &FieldPath| loans.iter().find(|loan| loan.field == path.text());
 
         // Fields that are not lent go first, so the engine refuses them before any other field
         // counts as read.
-        paths.sort_by_cached_key(|path| loan(path).is_some());
+        paths.sort_by_cached_key(|path| find_loan(path).is_some());
+
         let mut values = Vec::new();
         for path in paths {
-            let why = loan(&path).map_or_else(Why::default, |loan| {
-                let ask = asks
-                    .iter()
-                    .find(|ask| ask.grant.as_ref() == Some(&loan.grant));
-                let reason = ask
-                    .and_then(|ask| ask.reason.as_deref())
-                    .unwrap_or_default();
-                let reason = reason[..reason.floor_char_boundary(SHORT_TEXT_MAX_BYTES)].to_owned();
-                Why {
-                    purpose: Some(loan.purpose.clone()),
-                    reason,
-                }
-            });
-            let is_computed = path.record.kind.is_computed();
-            let paths = vec![Path::Field(path)];
+            let why = match find_loan(&path) {
+                Some(loan) => justify_read(loan, &asks),
+                None => Why::default(),
+            };
             let get = command::Get {
-                paths: paths.clone(),
+                paths: vec![Path::Field(path.clone())],
                 from: Some(PERSON.to_owned()),
                 why,
             };
             let fields = self.run(get).await?;
+            let source = self.classify_source(path).await?;
 
-            // The source is not passed on, because it names a file or a company, which was not
-            // lent.
-            let source = if is_computed {
-                SOURCE_COMPUTED
-            } else {
-                let own = self.api.output(command::Get::new(paths, None)).await?;
-                let is_of_all = |source: &&str| own.iter().all(|field| field.source == *source);
-                [SOURCE_TYPED, SOURCE_COMPUTED]
-                    .into_iter()
-                    .find(is_of_all)
-                    .unwrap_or("imported")
-            };
-
-            values.extend(fields.into_iter().map(|field| {
-                let value = handed(&allod_formats::json::to_json(&field.value));
-                ReadValue {
+            for field in fields {
+                values.push(ReadValue {
+                    value: handed(&allod_formats::json::to_json(&field.value)),
                     field: field.path,
-                    value,
                     at: known_time(field.at),
                     source,
-                }
-            }));
+                });
+            }
         }
         Ok(ToolAnswer::Read { values })
     }
 
+    /// Says whether a field was typed, computed or imported. Its real source is not passed on,
+    /// because that names a file or a company, which was not lent.
+    async fn classify_source(&self, path: FieldPath) -> Result<&'static str, Failure> {
+        if path.record.kind.is_computed() {
+            return Ok(SOURCE_COMPUTED);
+        }
+
+        let get = command::Get::new(vec![Path::Field(path)], None);
+        let own_fields = self.api.output(get).await?;
+        for source in [SOURCE_TYPED, SOURCE_COMPUTED] {
+            if own_fields.iter().all(|field| field.source == source) {
+                return Ok(source);
+            }
+        }
+        Ok("imported")
+    }
+
+    /// Ends the grant of one ask, or of all. An ask that is still open is withdrawn.
     async fn give_back(&self, give_back: GiveBack) -> Result<ToolAnswer, Denied> {
         let (mut asks, loans) = self.run(Borrowed).await?;
         if let Some(id) = give_back.ask.filter(|id| !id.is_empty()) {
@@ -322,6 +324,22 @@ impl Caller {
     }
 }
 
+/// The purpose and the reason that are recorded for a read. They are those of the grant's ask.
+fn justify_read(loan: &Loan, asks: &[AskView]) -> Why {
+    let ask = asks
+        .iter()
+        .find(|ask| ask.grant.as_ref() == Some(&loan.grant));
+    let reason = ask
+        .and_then(|ask| ask.reason.as_deref())
+        .unwrap_or_default();
+    let end = reason.floor_char_boundary(SHORT_TEXT_MAX_BYTES);
+    Why {
+        purpose: Some(loan.purpose.clone()),
+        reason: reason[..end].to_owned(),
+    }
+}
+
+/// Whether an ask still waits for its answer, or its grant is in force.
 fn is_running(ask: &AskView, loans: &[Loan]) -> bool {
     ask.state == AskState::Open
         || loans
@@ -329,15 +347,18 @@ fn is_running(ask: &AskView, loans: &[Loan]) -> bool {
             .any(|loan| ask.grant.as_ref() == Some(&loan.grant))
 }
 
+/// Parses the names of single fields, without duplicates. Wildcards and invisible characters are
+/// refused.
 fn paths(fields: &[String]) -> Result<Vec<FieldPath>, Denied> {
     if !(1..=FIELDS_MAX).contains(&fields.len()) {
         return Err(BAD_FIELDS);
     }
-    let exact = |field: &String| match field.parse() {
+
+    let parse_field = |field: &String| match field.parse() {
         Ok(Selector::Field(path)) if visible(field) == *field => Ok(path),
         _ => Err(BAD_FIELDS),
     };
-    fields.iter().unique().map(exact).collect()
+    fields.iter().unique().map(parse_field).collect()
 }
 
 /// Refuses if the passphrase is known to be where an assistant could read it.
@@ -347,7 +368,8 @@ pub fn check_passphrase_is_typed(api: &Api) -> Result<(), Failure> {
         return Err(NodeRefusal::AgentKeyring {}.into());
     }
 
-    let service = Autostart::of(&node.home, &node.settings.node).and_then(|entry| entry.text());
+    let service =
+        Autostart::for_home(&node.home, &node.settings.node).and_then(|entry| entry.text());
     if node.gate.from_file.load(Ordering::Relaxed)
         || service.is_some_and(|text| text.contains("--passphrase-file"))
     {

@@ -31,6 +31,7 @@ const RETRY: Duration = Duration::from_millis(500);
 /// The version of each row that this process has dealt with, also of those that it could not adopt.
 type Known = BTreeMap<String, i64>;
 
+/// The state that lasts from one round to the next.
 struct Rounds<'a> {
     company: &'a Company,
     node: &'a Node,
@@ -40,9 +41,9 @@ struct Rounds<'a> {
     version: i64,
 }
 
-/// It never returns.
+/// Runs a round on request, after a local change, and at short intervals. It never returns.
 pub(super) async fn run(company: &Company, node: &Node, shard: &Arc<Shard>) {
-    let mut asked = company.asked.subscribe();
+    let mut requests = company.asked.subscribe();
     let mut changed = node.event_buffer.changes.shared();
     let known = loop {
         match join(node, shard.number()).await {
@@ -57,49 +58,60 @@ pub(super) async fn run(company: &Company, node: &Node, shard: &Arc<Shard>) {
         version: known.values().sum(),
         known,
     };
-    let mut has_marks = true;
+    let mut has_unpublished = true;
 
     loop {
-        let turn = *asked.borrow_and_update();
-        let is_asked = turn > company.progress.borrow().answered.0;
-        has_marks |= is_asked || changed.borrow_and_update().has_changed();
-        match rounds.one(is_asked, has_marks).await {
+        let request_number = *requests.borrow_and_update();
+        let is_requested = request_number > company.progress.borrow().requests_served;
+        has_unpublished |= is_requested || changed.borrow_and_update().has_changed();
+
+        match rounds.one(is_requested, has_unpublished).await {
             Ok(Some(version)) => {
-                has_marks = false;
+                has_unpublished = false;
                 company.progress.send_modify(|progress| {
-                    (progress.answered, progress.damage) = ((turn, version), None)
+                    progress.requests_served = request_number;
+                    progress.version = version;
+                    progress.damage = None;
                 });
             }
             Ok(None) => {}
             Err(failure) => {
-                tracing::debug!(
-                    id = failure.id,
-                    "the company's shared rows were not exchanged"
-                );
-                let is_known = company.progress.borrow().damage.is_some();
-                if failure.code == Code::Damaged && !is_known {
-                    tracing::error!(
-                        id = failure.id,
-                        "the company's rows are damaged, so this shard serves nobody"
-                    );
-                    company
-                        .progress
-                        .send_modify(|progress| progress.damage = Some(failure));
-                }
+                report_failure(company, failure);
                 sleep(RETRY).await;
             }
         }
 
         tokio::select! {
-            _ = asked.changed() => {}
-            _ = changed.changed() => has_marks = true,
+            _ = requests.changed() => {}
+            _ = changed.changed() => has_unpublished = true,
             () = sleep(PAUSE * 2) => {}
         }
     }
 }
 
+/// Logs a failed round. Damage is also passed on to waiting callers, since no retry will help.
+fn report_failure(company: &Company, failure: Failure) {
+    tracing::debug!(
+        id = failure.id,
+        "the company's shared rows were not exchanged"
+    );
+
+    let is_reported = company.progress.borrow().damage.is_some();
+    if failure.code == Code::Damaged && !is_reported {
+        tracing::error!(
+            id = failure.id,
+            "the company's rows are damaged, so this shard serves nobody"
+        );
+        company
+            .progress
+            .send_modify(|progress| progress.damage = Some(failure));
+    }
+}
+
+/// Makes the engine a shard of the company, and loads the versions of its shared items.
 async fn join(node: &Node, shard: u8) -> Result<Known, Failure> {
     while !node.engine.output(Join(shard)).await? {}
+
     let mut known = Known::new();
     let mut after = None;
     loop {
@@ -117,47 +129,48 @@ impl Rounds<'_> {
     /// for shard 0.
     async fn one(
         &mut self,
-        mut wants_look: bool,
-        mut has_marks: bool,
+        mut needs_poll: bool,
+        mut has_unpublished: bool,
     ) -> Result<Option<i64>, Failure> {
         loop {
-            let look = self.look(wants_look).await?;
+            let look = self.look(needs_poll).await?;
             if look.version != self.version {
                 self.adopt(look.version < self.version).await?;
             }
 
             let is_founded = self.known.contains_key(FOUNDED);
-            let waits = !is_founded && self.shard.number() != 0;
+            let awaits_first_shard = !is_founded && self.shard.number() != 0;
             self.company
                 .progress
-                .send_modify(|progress| progress.awaits_first_shard = waits);
-            if waits {
+                .send_modify(|progress| progress.awaits_first_shard = awaits_first_shard);
+            if awaits_first_shard {
                 return Ok(None);
             }
 
             self.shard.caught_up(look);
-            if has_marks {
+            if has_unpublished {
                 let (items, is_all) = self.node.engine.output(Unpublished).await?;
                 if items.is_empty() && is_founded {
                     return Ok(Some(look.version.max(self.version)));
                 }
-                has_marks = !(self.publish(items).await? && is_all);
+                let is_published = self.publish(items).await?;
+                has_unpublished = !(is_published && is_all);
             } else if is_founded {
                 return Ok(Some(look.version));
             } else {
                 let database = Arc::clone(self.shard.database());
                 blocking(move || Ok(database.put_company_row(FOUNDED, 0, &[])?)).await?;
             }
-            wants_look = true;
+            needs_poll = true;
         }
     }
 
-    /// The shard's last look, or a new one if that is too old to go by.
-    async fn look(&self, is_wanted: bool) -> Result<Look, Failure> {
-        let is_good = |last: &Look| {
-            !is_wanted && last.version >= self.version && last.age() < CURRENT_FOR * 2 / 3
+    /// Returns what the shard last read from the database, and polls first if that is stale.
+    async fn look(&self, is_forced: bool) -> Result<Look, Failure> {
+        let is_fresh = |last: &Look| {
+            !is_forced && last.version >= self.version && last.age() < CURRENT_FOR * 2 / 3
         };
-        if !self.shard.last_look().as_ref().is_some_and(is_good) {
+        if !self.shard.last_look().as_ref().is_some_and(is_fresh) {
             look(self.shard).await?;
         }
         Ok(self
@@ -166,13 +179,13 @@ impl Rounds<'_> {
             .ok_or(NodeRefusal::CompanyUnread {})?)
     }
 
-    /// Hands the rows that we don't know to the engine. If the table went back, it compares all of
-    /// them.
-    async fn adopt(&mut self, went_back: bool) -> Result<(), Failure> {
+    /// Passes the rows that we don't know to the engine. If the table was rolled back, it compares
+    /// all of them.
+    async fn adopt(&mut self, is_rolled_back: bool) -> Result<(), Failure> {
         let database = Arc::clone(self.shard.database());
         let known = self.known.clone();
-        let (known, items) = blocking(move || Ok(read(&database, known, went_back)?)).await?;
-        if went_back {
+        let (known, items) = blocking(move || Ok(read(&database, known, is_rolled_back)?)).await?;
+        if is_rolled_back {
             tracing::warn!(
                 "the company's shared rows are older than this shard's, and are published again"
             );
@@ -202,22 +215,22 @@ impl Rounds<'_> {
         Ok(())
     }
 
-    /// Returns whether all were written. The others' rows are read in the next step.
+    /// Writes our changes to the table, and returns whether all were written. Rows that another
+    /// shard changed first are adopted in the next step.
     async fn publish(&mut self, items: Vec<Item>) -> Result<bool, Failure> {
         let database = Arc::clone(self.shard.database());
         let (items, are_written) = blocking(move || {
-            let rows = Vec::from_iter(
-                items
-                    .iter()
-                    .map(|item| (&*item.name, item.version, item.value.as_slice())),
-            );
+            let rows: Vec<_> = items
+                .iter()
+                .map(|item| (&*item.name, item.version, item.value.as_slice()))
+                .collect();
             let are_written = database.put_company_rows(&rows)?;
             Ok((items, are_written))
         })
         .await?;
+
         let mut written = Vec::new();
         let mut versions = Vec::new();
-
         for (item, is_written) in items.into_iter().zip(&are_written) {
             let version = item.version + i64::from(*is_written);
             versions.push((item.name.clone(), version));
@@ -233,19 +246,20 @@ impl Rounds<'_> {
     }
 }
 
-/// The rows that differ from the known ones, as they were at one moment, and what is known with
-/// them. With `are_all`, a known row that is gone comes as version 0.
+/// Reads the rows that differ from the known ones, and returns them with the updated versions.
+/// After a rollback it reads all rows, and a known row that is gone comes as version 0.
 fn read(
     database: &Database,
     mut known: Known,
-    are_all: bool,
+    is_rolled_back: bool,
 ) -> Result<(Known, Vec<Item>), DatabaseError> {
-    let gone = if are_all {
-        std::mem::take(&mut known)
-    } else {
-        Known::new()
-    };
-    let mut rows = BTreeMap::from_iter(gone.into_keys().map(|name| (name, (0, Vec::new().into()))));
+    let mut rows = BTreeMap::new();
+    if is_rolled_back {
+        for name in std::mem::take(&mut known).into_keys() {
+            rows.insert(name, (0, Vec::new().into()));
+        }
+    }
+
     loop {
         let page = database.company_rows(&known)?;
         let is_last = page.len() < COMPANY_PAGE;
@@ -258,19 +272,19 @@ fn read(
             known.insert(name.clone(), version);
             rows.insert(name, (version, value));
         }
-
         if is_last {
-            rows.remove(FOUNDED);
-            return Ok((
-                known,
-                rows.into_iter()
-                    .map(|(name, (version, value))| Item {
-                        name,
-                        version,
-                        value,
-                    })
-                    .collect(),
-            ));
+            break;
         }
     }
+
+    rows.remove(FOUNDED);
+    let items = rows
+        .into_iter()
+        .map(|(name, (version, value))| Item {
+            name,
+            version,
+            value,
+        })
+        .collect();
+    Ok((known, items))
 }

@@ -39,33 +39,29 @@ pub struct SavedBackup {
 impl Folder {
     /// Our backups, newest first.
     pub fn saved(&self) -> io::Result<Vec<SavedBackup>> {
-        let ending = format!("-{:08x}.backup", self.mark);
-        let time = |name: &str| {
-            let time = jiff::civil::DateTime::strptime(
-                TIME,
-                name.strip_prefix("allod-")?.strip_suffix(&ending)?,
-            )
-            .ok()?;
-            from_jiff(jiff::tz::TimeZone::UTC.to_timestamp(time).ok()?)
-        };
-        let mut all = Vec::new();
-
+        let mut backups = Vec::new();
         for entry in fs::read_dir(&self.path)? {
             let entry = entry?;
-            all.extend(
-                entry
-                    .file_name()
-                    .to_str()
-                    .and_then(time)
-                    .map(|at| SavedBackup {
-                        file: entry.path(),
-                        at,
-                    }),
-            );
+            if let Some(name) = entry.file_name().to_str()
+                && let Some(at) = self.parse_file_name(name)
+            {
+                backups.push(SavedBackup {
+                    file: entry.path(),
+                    at,
+                });
+            }
         }
 
-        all.sort_by_key(|saved| std::cmp::Reverse(saved.at));
-        Ok(all)
+        backups.sort_by_key(|backup| std::cmp::Reverse(backup.at));
+        Ok(backups)
+    }
+
+    /// Returns the time in the name of one of our backups, or `None` for any other file.
+    fn parse_file_name(&self, name: &str) -> Option<Timestamp> {
+        let suffix = format!("-{:08x}.backup", self.mark);
+        let time = name.strip_prefix("allod-")?.strip_suffix(&suffix)?;
+        let time = jiff::civil::DateTime::strptime(TIME, time).ok()?;
+        from_jiff(jiff::tz::TimeZone::UTC.to_timestamp(time).ok()?)
     }
 
     /// The time from which a backup is removed.
@@ -74,24 +70,26 @@ impl Folder {
     }
 
     /// Writes a backup durably. It gets its name only when it is whole.
-    pub fn save(&self, mut made: BackupFile, home: &Path) -> io::Result<()> {
+    pub fn save(&self, mut backup: BackupFile, home: &Path) -> io::Result<()> {
         // A kill leaves this file behind, and the next backup replaces it.
-        let part = self.path.join(format!(".allod-{:08x}.part", self.mark));
-        remove(&part)?;
-        if !Space::fits(&self.path, made.size_bytes, home) {
+        let partial_path = self.path.join(format!(".allod-{:08x}.part", self.mark));
+        remove(&partial_path)?;
+        if !Space::fits(&self.path, backup.size_bytes, home) {
             return Err(io::ErrorKind::StorageFull.into());
         }
 
         let mut file = tempfile::Builder::new()
-            .prefix(part.file_name().unwrap_or_default())
+            .prefix(partial_path.file_name().unwrap_or_default())
             .rand_bytes(0)
             .tempfile_in(&self.path)?;
 
-        // A disk without rights, such as a memory stick, may refuse this. The backup is encrypted
-        // all the same.
-        let _ = allod_platform::file::make_private(file.as_file(), &part);
-        io::copy(&mut made.file, &mut file)?;
-        allod_platform::home::persist(file, &self.file(made.about.at)?, true)
+        // A disk without file permissions, such as a memory stick, may refuse this. The backup is
+        // encrypted anyway.
+        let _ = allod_platform::file::make_private(file.as_file(), &partial_path);
+        io::copy(&mut backup.file, &mut file)?;
+
+        let replaces_existing = true;
+        allod_platform::home::persist(file, &self.file(backup.about.at)?, replaces_existing)
     }
 
     fn file(&self, at: Timestamp) -> io::Result<PathBuf> {
@@ -104,11 +102,16 @@ impl Folder {
     /// Removes the backups that are too old or too many. The newest always stays, and so does the
     /// newest that is not dated in the future.
     pub fn prune(&self, now: Timestamp) -> io::Result<()> {
-        let all = self.saved()?;
-        let newest = all.iter().position(|saved| saved.at <= now).unwrap_or(0);
-        for (place, saved) in all.iter().enumerate().filter(|(place, _)| *place != newest) {
-            if place >= usize::from(self.keep_days) || self.kept_until(saved) <= now {
-                remove(&saved.file)?;
+        let backups = self.saved()?;
+        let newest = backups
+            .iter()
+            .position(|backup| backup.at <= now)
+            .unwrap_or(0);
+        for (index, backup) in backups.iter().enumerate() {
+            let is_surplus = index >= usize::from(self.keep_days);
+            let is_expired = self.kept_until(backup) <= now;
+            if index != newest && (is_surplus || is_expired) {
+                remove(&backup.file)?;
             }
         }
         Ok(())
@@ -116,21 +119,16 @@ impl Folder {
 
     /// Whether no backup was made in the last day.
     pub fn is_due(&self, now: Timestamp) -> io::Result<bool> {
-        Ok(!self
-            .saved()?
-            .iter()
-            .any(|saved| saved.at <= now && now.since(saved.at) < DAY))
+        let is_recent = |backup: &SavedBackup| backup.at <= now && now.since(backup.at) < DAY;
+        Ok(!self.saved()?.iter().any(is_recent))
     }
 }
 
 fn remove(file: &Path) -> io::Result<()> {
-    fs::remove_file(file).or_else(|error| {
-        if error.kind() == io::ErrorKind::NotFound {
-            Ok(())
-        } else {
-            Err(error)
-        }
-    })
+    match fs::remove_file(file) {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
+        result => result,
+    }
 }
 
 #[cfg(test)]

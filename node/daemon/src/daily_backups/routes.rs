@@ -1,6 +1,6 @@
 //! Routes under `/v1/backups`, which choose the folder for daily backups and show what is in it.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use allod_api::{
     BACKUP_KEEP_DAYS, BACKUP_KEEP_DAYS_MAX, BACKUP_RECENT_DAYS, BackupFileJson, BackupsJson,
@@ -27,6 +27,7 @@ use super::{
 };
 use crate::HasNode;
 
+/// The routes that show, schedule and stop daily backups.
 pub fn routes() -> Routes {
     routes!("node", [backups_show, backups_set, backups_stop])
 }
@@ -35,7 +36,8 @@ async fn backups_show(api: Api, _: ShowBackups) -> Reply<BackupsJson> {
     let schedule: Schedule = api.row().await?;
     let holds_lent = api.is_company();
     let market = market_backup(api.clone(), ShowMarketBackup::new()).await?;
-    let market = Some(market).filter(|kept| kept.market.is_some() || !kept.deleting.is_empty());
+    let uses_market = market.market.is_some() || !market.deleting.is_empty();
+    let market = uses_market.then_some(market);
     let mut shown = BackupsJson {
         last: schedule.last.map(Time),
         holds_lent,
@@ -44,13 +46,14 @@ async fn backups_show(api: Api, _: ShowBackups) -> Reply<BackupsJson> {
     };
 
     let Some(folder) = schedule.folder(&api).cloned() else {
-        let before = if schedule.last_saved.is_some() {
+        // If backups were not stopped, this folder was chosen before the home was restored.
+        let inherited = if schedule.last_saved.is_some() {
             schedule.chosen
         } else {
             None
         };
         return Ok(BackupsJson {
-            before_restore: before.map(|one| one.path.display().to_string()),
+            before_restore: inherited.map(|folder| folder.path.display().to_string()),
             ..shown
         });
     };
@@ -58,27 +61,29 @@ async fn backups_show(api: Api, _: ShowBackups) -> Reply<BackupsJson> {
     shown.holds_until = schedule::holds_until(&api).await.map(Time);
     shown.problem = locked(&api.kept::<Work>().failure).clone();
     let home = api.home().to_owned();
-    let look = move || {
-        let file = |saved: SavedBackup| BackupFileJson {
-            file: saved.file.display().to_string(),
-            at: Time(saved.at),
-            until: Time(folder.kept_until(&saved)),
-        };
-        match folder.saved() {
-            Ok(all) => shown.files = all.into_iter().map(file).collect(),
-            Err(_) => shown.problem = shown.problem.or_else(|| Some("missing".to_owned())),
-        }
-
-        shown.folder = Some(folder.path.display().to_string());
-        shown.keep = Some(folder.keep_days);
-        shown.same_disk = disk::is_same(&folder.path, &home);
-        Ok(shown)
-    };
-    blocking(look).await
+    blocking(move || Ok(with_folder_contents(shown, &folder, &home))).await
 }
 
-/// Checks that there is a recent backup. A home that was set up today has none yet, which is said
-/// but passes.
+/// Adds a folder's settings and files to the answer. It blocks on the disk.
+fn with_folder_contents(mut shown: BackupsJson, folder: &Folder, home: &Path) -> BackupsJson {
+    let to_json = |backup: SavedBackup| BackupFileJson {
+        file: backup.file.display().to_string(),
+        at: Time(backup.at),
+        until: Time(folder.kept_until(&backup)),
+    };
+    match folder.saved() {
+        Ok(backups) => shown.files = backups.into_iter().map(to_json).collect(),
+        Err(_) => shown.problem = shown.problem.or_else(|| Some("missing".to_owned())),
+    }
+
+    shown.folder = Some(folder.path.display().to_string());
+    shown.keep = Some(folder.keep_days);
+    shown.same_disk = disk::is_same(&folder.path, home);
+    shown
+}
+
+/// Checks for `doctor` that there is a recent backup. A home that was set up today has none yet,
+/// which is reported but passes.
 pub async fn examine(api: &Api) -> Option<Check> {
     if api.node().shard.is_some() {
         return None;
@@ -94,21 +99,21 @@ pub async fn examine(api: &Api) -> Option<Check> {
         );
     }
 
-    if let Some(kept) = shown.market.filter(MarketBackupJson::is_kept_up) {
-        let id = if kept.state == MarketBackupState::Current {
+    if let Some(backup) = shown.market.filter(MarketBackupJson::is_kept_up) {
+        let id = if backup.state == MarketBackupState::Current {
             "doctor-backup-market"
         } else {
             "doctor-backup-pending"
         };
-        return Some(Check::ok("backup", id).text("market", kept.market.unwrap_or_default()));
+        return Some(Check::ok("backup", id).text("market", backup.market.unwrap_or_default()));
     }
 
-    let settings = api
+    let settings_modified = api
         .home()
         .join(allod_home::config::FILE)
         .metadata()
         .and_then(|file| file.modified());
-    let is_new = settings.is_ok_and(|at| at.elapsed().is_ok_and(|age| age < DAY));
+    let is_new = settings_modified.is_ok_and(|at| at.elapsed().is_ok_and(|age| age < DAY));
     let (ok, id) = match last {
         None => (is_new, "doctor-backup-none"),
         Some(at) if api.now().since(at) > DAY * BACKUP_RECENT_DAYS => (false, "doctor-backup-old"),
@@ -142,50 +147,55 @@ async fn backups_set(api: Api, request: ScheduleBackups) -> Reply<BackupsJson> {
         }
         .into()
     };
-    let path = Some(Path::new(&request.folder)).filter(|path| path.is_absolute() && path.is_dir());
-    let path = path
-        .and_then(|path| canonical(path).ok())
-        .ok_or_else(|| refused("missing"))?;
+    let path = Path::new(&request.folder);
+    if !path.is_absolute() || !path.is_dir() {
+        return Err(refused("missing"));
+    }
+    let path = canonical(path).map_err(|_| refused("missing"))?;
     if canonical(api.home()).is_ok_and(|home| path.starts_with(home)) {
         return Err(refused("inside"));
     }
 
-    let choose = |own: Api| async move {
-        let api = &own;
-        let work = own.kept::<Work>();
-        let _turn = work.turn.lock().await;
-        let former = api.row::<Schedule>().await?;
-
-        // The mark stays, so that a folder that is chosen again is pruned of its older backups.
-        let mark = former.chosen_here(api).map(|folder| folder.mark);
-        let folder = Folder {
-            path,
-            keep_days,
-            mark: mark.unwrap_or_else(|| allod_platform::rng().next_u32()),
-        };
-        let at = schedule::save(api, &folder)
-            .await
-            .inspect_err(|_| schedule::remember(api, None))?;
-        let file = schedule::mark_file(api);
-        let mark = folder.mark.to_be_bytes();
-        blocking(move || replace_file(&file, &mark).map_err(|error| Failure::io(&file, &error)))
-            .await?;
-        let chosen = Schedule {
-            chosen: Some(folder.clone()),
-            last: Some(at),
-            last_saved: Some(at),
-        };
-        api.change_row(move |row| *row = chosen).await?;
-        schedule::wake(api);
-        schedule::in_folder(api, &folder, move |folder| folder.prune(at)).await
-    };
-    api.to_its_end(choose).await?;
+    api.to_its_end(|api: Api| async move { choose_folder(&api, path, keep_days).await })
+        .await?;
     backups_show(api, ShowBackups::new()).await
+}
+
+/// Saves a first backup in the folder, and only then makes it the folder for daily backups.
+async fn choose_folder(api: &Api, path: PathBuf, keep_days: u8) -> Result<(), Failure> {
+    let work = api.kept::<Work>();
+    let _guard = work.turn.lock().await;
+    let former = api.row::<Schedule>().await?;
+
+    // The mark stays, so that a folder that is chosen again is pruned of its older backups.
+    let mark = former.chosen_here(api).map(|folder| folder.mark);
+    let folder = Folder {
+        path,
+        keep_days,
+        mark: mark.unwrap_or_else(|| allod_platform::rng().next_u32()),
+    };
+    let at = schedule::save(api, &folder)
+        .await
+        .inspect_err(|_| schedule::remember(api, None))?;
+
+    let file = schedule::mark_file(api);
+    let mark = folder.mark.to_be_bytes();
+    blocking(move || replace_file(&file, &mark).map_err(|error| Failure::io(&file, &error)))
+        .await?;
+
+    let chosen = Schedule {
+        chosen: Some(folder.clone()),
+        last: Some(at),
+        last_saved: Some(at),
+    };
+    api.change_row(move |row| *row = chosen).await?;
+    schedule::wake(api);
+    schedule::in_folder(api, &folder, move |folder| folder.prune(at)).await
 }
 
 async fn backups_stop(api: Api, _: StopBackups) -> Reply<BackupsJson> {
     let work = api.kept::<Work>();
-    let _turn = work.turn.lock().await;
+    let _guard = work.turn.lock().await;
     // The folder's mark is kept, or its backups would never be pruned if it were chosen again.
     api.change_row(|row: &mut Schedule| row.last_saved = None)
         .await?;

@@ -21,10 +21,11 @@ use tokio::sync::{Notify, OwnedSemaphorePermit, Semaphore};
 use super::folder::Folder;
 use crate::HasNode;
 
-/// The pause between two looks at the folder, which may be on a disk that is not always there.
+/// The pause between two checks of the folder, which may be on a disk that is not always connected.
 const PAUSE: Duration = Duration::from_secs(600);
 
-/// It is a sealed row, so a program that can only write files cannot send the backups elsewhere.
+/// Where daily backups go, and when the last was made. It is a sealed row, so a program that can
+/// only write files cannot send the backups elsewhere.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Schedule {
     pub chosen: Option<Folder>,
@@ -42,6 +43,7 @@ impl Row for Schedule {
 }
 
 impl Schedule {
+    /// The folder for daily backups, unless they are stopped.
     pub fn folder(&self, api: &Api) -> Option<&Folder> {
         if self.last_saved.is_some() {
             self.chosen_here(api)
@@ -104,20 +106,16 @@ pub async fn note(api: &Api, at: Timestamp) -> Result<(), Failure> {
 pub async fn holds_until(api: &Api) -> Option<Timestamp> {
     let schedule: Schedule = api.row().await.ok()?;
     let days = u32::from(schedule.folder(api)?.keep_days);
-    Some(
-        schedule
-            .last_saved?
-            .after(super::folder::DAY * days)
-            .max(api.now()),
-    )
+    let expires_at = schedule.last_saved?.after(super::folder::DAY * days);
+    Some(expires_at.max(api.now()))
 }
 
-/// Runs until the node stops.
+/// Makes a backup each day, until the node stops.
 pub async fn keep_saving(api: Api) {
-    let work = api.kept::<Work>();
+    let state = api.kept::<Work>();
     let saving = async {
         loop {
-            let turn = work.turn.lock().await;
+            let guard = state.turn.lock().await;
             // A locked node can't read its row, and looks again later.
             let schedule = api.row::<Schedule>().await.ok();
             let folder = schedule.as_ref().and_then(|schedule| schedule.folder(&api));
@@ -125,9 +123,9 @@ pub async fn keep_saving(api: Api) {
                 let _ = visit(&api, folder).await;
             }
 
-            drop(turn);
+            drop(guard);
             tokio::select! {
-                () = work.woken.notified() => {}
+                () = state.woken.notified() => {}
                 () = tokio::time::sleep(PAUSE), if schedule.is_none() || folder.is_some() => {}
             }
         }
@@ -135,11 +133,12 @@ pub async fn keep_saving(api: Api) {
     api.until_stopped(saving).await;
 }
 
-/// Looks at the folder now, as after unlocking.
+/// Has the folder checked now, as after unlocking.
 pub fn wake(api: &Api) {
     api.kept::<Work>().woken.notify_one();
 }
 
+/// Saves a backup if one is due, and removes the expired ones.
 async fn visit(api: &Api, folder: &Folder) -> Result<(), Failure> {
     let at = api.now();
     if in_folder(api, folder, move |folder| folder.is_due(at)).await? {
@@ -151,7 +150,8 @@ async fn visit(api: &Api, folder: &Folder) -> Result<(), Failure> {
             .await;
         let saved = save(api, folder).await?;
         api.change_row(move |row: &mut Schedule| {
-            (row.last, row.last_saved) = (Some(saved), Some(saved))
+            row.last = Some(saved);
+            row.last_saved = Some(saved);
         })
         .await?;
     }
@@ -163,12 +163,12 @@ async fn visit(api: &Api, folder: &Folder) -> Result<(), Failure> {
 /// Saves a backup of this moment, and returns its time.
 pub async fn save(api: &Api, folder: &Folder) -> Result<Timestamp, Failure> {
     let _permit = permit(api)?;
-    let made = api.node().backup().await;
+    let backup = api.node().backup().await;
     let home = api.home().to_owned();
-    let made = made.inspect_err(|_| remember(api, Some("failed")))?;
-    let at = made.about.at;
+    let backup = backup.inspect_err(|_| remember(api, Some("failed")))?;
+    let at = backup.about.at;
     in_folder(api, folder, move |folder| {
-        folder.save(made, &home).map(|()| at)
+        folder.save(backup, &home).map(|()| at)
     })
     .await
 }
@@ -179,22 +179,30 @@ pub async fn in_folder<T: Send + 'static>(
     folder: &Folder,
     work: impl FnOnce(&Folder) -> io::Result<T> + Send + 'static,
 ) -> Result<T, Failure> {
-    let own = folder.clone();
-    let done = blocking(move || Ok(work(&own))).await?;
-    let why = done.as_ref().err().map(|error| match error.kind() {
-        io::ErrorKind::NotFound | io::ErrorKind::NotADirectory => "missing",
-        io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded | io::ErrorKind::FileTooLarge => {
-            "full"
-        }
-        io::ErrorKind::PermissionDenied | io::ErrorKind::ReadOnlyFilesystem => "forbidden",
-        _ => "failed",
-    });
-    remember(api, why);
-    let folder = folder.path.display().to_string();
-    let why = why.unwrap_or_default().to_owned();
-    done.map_err(|_| NodeRefusal::BackupFolder { folder, why }.into())
+    let owned_folder = folder.clone();
+    let result = blocking(move || Ok(work(&owned_folder))).await?;
+
+    let problem = result.as_ref().err().map(classify_error);
+    remember(api, problem);
+    result.map_err(|_| {
+        let folder = folder.path.display().to_string();
+        let why = problem.unwrap_or_default().to_owned();
+        NodeRefusal::BackupFolder { folder, why }.into()
+    })
 }
 
+/// The word by which the API and the messages name a problem with the folder.
+fn classify_error(error: &io::Error) -> &'static str {
+    use io::ErrorKind;
+    match error.kind() {
+        ErrorKind::NotFound | ErrorKind::NotADirectory => "missing",
+        ErrorKind::StorageFull | ErrorKind::QuotaExceeded | ErrorKind::FileTooLarge => "full",
+        ErrorKind::PermissionDenied | ErrorKind::ReadOnlyFilesystem => "forbidden",
+        _ => "failed",
+    }
+}
+
+/// Records why the last attempt failed, or with `None` that it succeeded.
 pub fn remember(api: &Api, why: Option<&str>) {
     *locked(&api.kept::<Work>().failure) = why.map(str::to_owned);
 }

@@ -26,21 +26,16 @@ pub enum ThreadExit {
 impl ThreadExit {
     /// The failure for a command that the engine has handled, whose commit may have happened.
     pub(super) fn after_handling(&self) -> Failure {
-        match self {
-            Self::Store(StoreFault::Full) => NodeRefusal::OutcomeUnknown {
-                cause: "full".to_owned(),
-            }
-            .into(),
-            Self::Store(StoreFault::Io { .. }) | Self::Vault(_) => NodeRefusal::OutcomeUnknown {
-                cause: "other".to_owned(),
-            }
-            .into(),
-            Self::Shard(_) => NodeRefusal::OutcomeUnknown {
-                cause: "shard".to_owned(),
-            }
-            .into(),
-            _ => self.last_word(),
+        let cause = match self {
+            Self::Store(StoreFault::Full) => "full",
+            Self::Store(StoreFault::Io { .. }) | Self::Vault(_) => "other",
+            Self::Shard(_) => "shard",
+            _ => return self.last_word(),
+        };
+        NodeRefusal::OutcomeUnknown {
+            cause: cause.to_owned(),
         }
+        .into()
     }
 
     /// The failure for an order that changed no row.

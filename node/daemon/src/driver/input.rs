@@ -21,12 +21,15 @@ const BEHIND_PAUSE: Duration = Duration::from_millis(50);
 /// network's caches expire, which takes a minute.
 const RESTS_AFTER: [Duration; 2] = [Duration::from_secs(1), Duration::from_secs(75)];
 
+/// What the thread handles next.
 pub(super) enum Input {
     Order(Order),
     Network(NetworkEvent),
     Courier(Event),
     Tick,
+    /// There is no input, but background work is due.
     Idle,
+    /// All handles are dropped, so no order can come.
     NobodyLeft,
     NetworkGone,
 }
@@ -38,14 +41,19 @@ impl Running {
         if self.deferred.is_some() || self.is_behind() {
             return self.orders.try_recv().ok().map(Input::Order);
         }
-        (0..3).find_map(|_| {
+
+        for _ in 0..3 {
             self.source = (self.source + 1) % 3;
-            match self.source {
+            let input = match self.source {
                 0 => self.orders.try_recv().ok().map(Input::Order),
                 1 => self.waiting_from_network().map(Input::Network),
                 _ => self.waiting_from_courier().map(Input::Courier),
+            };
+            if input.is_some() {
+                return input;
             }
-        })
+        }
+        None
     }
 
     fn waiting_from_network(&mut self) -> Option<NetworkEvent> {
@@ -68,18 +76,19 @@ impl Running {
         self.courier_turns.pop()
     }
 
+    /// Whether this shard lacks some of what its company shares.
     fn is_behind(&self) -> bool {
         self.machine.is_some() && !self.driver.lease.is_current()
     }
 
-    /// Waits for an input. A shard that is behind could confirm a purge without a system that was
-    /// added meanwhile.
+    /// Waits for an input. A shard that is behind takes only orders, since it could otherwise
+    /// confirm a purge without a system that was added meanwhile.
     pub(super) fn next_allowed(&mut self) -> Input {
         if !self.is_behind() {
-            let input = self
-                .deferred
-                .take()
-                .map_or_else(|| self.wait(), |input| *input);
+            let input = match self.deferred.take() {
+                Some(input) => *input,
+                None => self.wait(),
+            };
             if matches!(input, Input::Order(_)) || !self.is_behind() {
                 return input;
             }
@@ -89,11 +98,14 @@ impl Running {
         let order = self
             .runtime
             .block_on(async { tokio::time::timeout(BEHIND_PAUSE, self.orders.recv()).await });
-        order.map_or(Input::Idle, |order| {
-            order.map_or(Input::NobodyLeft, Input::Order)
-        })
+        match order {
+            Ok(Some(order)) => Input::Order(order),
+            Ok(None) => Input::NobodyLeft,
+            Err(_timeout) => Input::Idle,
+        }
     }
 
+    /// Sleeps until an input arrives or work is due.
     fn wait(&mut self) -> Input {
         loop {
             // This comes first, so that due work advances by one step in each batch under any load.
@@ -112,12 +124,12 @@ impl Running {
                 return Input::Idle;
             }
 
-            let look_in = if self.driver.room.is_short() {
+            let disk_check_in = if self.driver.room.is_short() {
                 ROOM_LOOKED_AT
             } else {
                 SLEEP_MAX
             };
-            let sleep = sleep_for(wake_in, self.rest_in(), look_in);
+            let sleep = sleep_for(wake_in, self.rest_in(), disk_check_in);
             let Self {
                 orders,
                 driver,
@@ -128,8 +140,12 @@ impl Running {
             let input = runtime.block_on(async {
                 tokio::select! {
                     order = orders.recv() => Some(order.map_or(Input::NobodyLeft, Input::Order)),
-                    event = driver.network.recv() => Some(event.map_or(Input::NetworkGone, Input::Network)),
-                    event = driver.bridge.next_from_courier() => Some(event.map_or(Input::NetworkGone, Input::Courier)),
+                    event = driver.network.recv() => {
+                        Some(event.map_or(Input::NetworkGone, Input::Network))
+                    }
+                    event = driver.bridge.next_from_courier() => {
+                        Some(event.map_or(Input::NetworkGone, Input::Courier))
+                    }
                     () = tokio::time::sleep(sleep) => None,
                 }
             });
@@ -152,13 +168,14 @@ impl Running {
     /// Returns freed memory to the system if the node has been idle long enough, and says when to
     /// check again.
     fn rest_in(&mut self) -> Duration {
-        let Some(after) = RESTS_AFTER.get(self.rests) else {
+        let Some(threshold) = RESTS_AFTER.get(self.rests) else {
             return SLEEP_MAX;
         };
-        let quiet = self.driver.clock.now().running.saturating_sub(self.stirred);
-        if quiet < *after {
-            return *after - quiet;
+        let idle_for = self.driver.clock.now().running.saturating_sub(self.stirred);
+        if idle_for < *threshold {
+            return *threshold - idle_for;
         }
+
         process::give_back_memory();
         self.rests += 1;
         self.rest_in()
@@ -167,11 +184,11 @@ impl Running {
 
 /// The time until the earliest deadline. It is capped, because a change of the clock does not wake
 /// the thread.
-fn sleep_for(wake_in: Option<Duration>, rest_in: Duration, look_in: Duration) -> Duration {
+fn sleep_for(wake_in: Option<Duration>, trim_in: Duration, disk_check_in: Duration) -> Duration {
     wake_in
         .unwrap_or(SLEEP_MAX)
-        .min(rest_in)
-        .min(look_in)
+        .min(trim_in)
+        .min(disk_check_in)
         .min(SLEEP_MAX)
 }
 

@@ -24,14 +24,14 @@ use tokio::sync::oneshot;
 use super::{BATCH_WITHIN, Running, ThreadExit, tell};
 use crate::handle::Reply;
 
-/// A backup is given up as busy once so much of what it has yet to copy was changed. Otherwise it
-/// would have to fill the memory, or to keep revocations waiting.
+/// A backup fails as busy once this much of what it has yet to copy was changed. Otherwise it would
+/// have to fill the memory, or to delay revocations.
 const ASIDE_MAX_BYTES: usize = 64 << 20;
 
 /// A backup that is under way, and who waits for it.
 pub(super) struct Snapshot {
     pub(super) making: Making,
-    pub(super) told: Reply<BackupFile>,
+    pub(super) reply: Reply<BackupFile>,
 }
 
 impl Running {
@@ -40,55 +40,57 @@ impl Running {
         &mut self,
         file: File,
         settings: &Settings,
-        told: Reply<BackupFile>,
+        reply: Reply<BackupFile>,
     ) -> Result<(), ThreadExit> {
         match self.begin_backup(file, settings) {
-            Ok(Ok(making)) => self.snapshots.push(Snapshot { making, told }),
-            Ok(Err(failure)) => drop(told.send(Err(failure))),
-            Err(ended) => return tell(told, Err(ended)),
+            Ok(Ok(making)) => self.snapshots.push(Snapshot { making, reply }),
+            Ok(Err(failure)) => drop(reply.send(Err(failure))),
+            Err(ended) => return tell(reply, Err(ended)),
         }
         Ok(())
     }
 
-    /// Goes on with the backups for as long as the batch before has taken, so that they also end
-    /// under load.
+    /// Continues the backups for as long as the last batch took, so that they also finish under
+    /// load.
     pub(super) fn back_up_on(&mut self, batch_began: Duration) -> Result<(), ThreadExit> {
         let now = self.driver.clock.now().running;
         let until = now + (now - batch_began).min(BATCH_WITHIN);
-        for Snapshot { mut making, told } in std::mem::take(&mut self.snapshots) {
-            if told.is_closed() || making.aside_bytes() > ASIDE_MAX_BYTES {
-                let _ = told.send(Err(Refusal::Busy {}.into()));
+        for Snapshot { mut making, reply } in std::mem::take(&mut self.snapshots) {
+            if reply.is_closed() || making.aside_bytes() > ASIDE_MAX_BYTES {
+                let _ = reply.send(Err(Refusal::Busy {}.into()));
                 continue;
             }
 
-            let mut is_whole = making.copy_piece(&*self.driver.store);
-            while matches!(is_whole, Ok(false)) && self.driver.clock.now().running < until {
-                is_whole = making.copy_piece(&*self.driver.store);
+            let mut is_complete = making.copy_piece(&*self.driver.store);
+            while matches!(is_complete, Ok(false)) && self.driver.clock.now().running < until {
+                is_complete = making.copy_piece(&*self.driver.store);
             }
 
-            let made = match is_whole {
+            let finished = match is_complete {
                 Ok(false) => {
-                    self.snapshots.push(Snapshot { making, told });
+                    self.snapshots.push(Snapshot { making, reply });
                     continue;
                 }
                 Ok(true) => making.end(),
                 Err(WriteError::File(error)) => Err(error),
-                Err(WriteError::Store(fault)) => return tell(told, Err(ThreadExit::Store(fault))),
+                Err(WriteError::Store(fault)) => return tell(reply, Err(ThreadExit::Store(fault))),
             };
 
-            let _ = told
-                .send(made.map_err(|error| backup::no_file(self.driver.vault_file.home(), &error)));
+            let _ = reply.send(
+                finished.map_err(|error| backup::no_file(self.driver.vault_file.home(), &error)),
+            );
         }
         Ok(())
     }
 
+    /// Counts the records and peers, and writes the backup's header.
     fn begin_backup(
         &mut self,
         file: File,
         settings: &Settings,
     ) -> Result<Result<Making, Failure>, ThreadExit> {
-        let (told, mut answer) = oneshot::channel();
-        if let Some(event) = self.ticketed(command::Status {}.erase(), told) {
+        let (reply, mut answer) = oneshot::channel();
+        if let Some(event) = self.ticketed(command::Status {}.erase(), reply) {
             self.step_alone(event)?;
             // The caller has waited for the first count, but the node may have been unlocked anew
             // since.
@@ -115,13 +117,10 @@ impl Running {
             return Ok(Err(Refusal::Locked {}.into()));
         };
 
-        let at = self.driver.clock.now().wall;
-        let records = counts.records;
-        let peers = counts.peers_paired;
         let about = About {
-            at,
-            records,
-            peers,
+            at: self.driver.clock.now().wall,
+            records: counts.records,
+            peers: counts.peers_paired,
             ..backup::about(settings)
         };
         let begun = Making::begin(file, about, machine.vault());

@@ -241,12 +241,12 @@ async fn many_commands_that_wait_share_one_commit() {
     let held = rig.script.write_bytes.lock().unwrap();
     let mut asked: VecDeque<_> = (0..100)
         .map(|_| {
-            let (told, answer) = oneshot::channel();
+            let (reply, answer) = oneshot::channel();
             rig.engine
                 .orders
                 .try_send(Order::Command {
                     command: set().erase(),
-                    told,
+                    reply,
                 })
                 .unwrap();
             answer
@@ -284,12 +284,12 @@ async fn callers_and_peers_that_both_have_much_to_say_take_turns() {
     // Hold a lock that the first step needs, so that both queues fill up.
     let held = rig.script.events.lock().unwrap();
     for link in 0..20 {
-        let (told, _) = oneshot::channel();
+        let (reply, _) = oneshot::channel();
         rig.engine
             .orders
             .try_send(Order::Command {
                 command: command::Status {}.erase(),
-                told,
+                reply,
             })
             .unwrap();
         rig.events
@@ -314,12 +314,12 @@ async fn a_commit_is_never_larger_than_a_step_may_be() {
     let held = rig.script.events.lock().unwrap();
     let asked: Vec<_> = (0..20)
         .map(|_| {
-            let (told, answer) = oneshot::channel();
+            let (reply, answer) = oneshot::channel();
             rig.engine
                 .orders
                 .try_send(Order::Command {
                     command: set().erase(),
-                    told,
+                    reply,
                 })
                 .unwrap();
             answer
@@ -345,12 +345,12 @@ async fn of_steps_that_take_two_commits_the_later_word_stays() {
     let held = rig.script.events.lock().unwrap();
     let asked: Vec<_> = (0..3)
         .map(|_| {
-            let (told, answer) = oneshot::channel();
+            let (reply, answer) = oneshot::channel();
             rig.engine
                 .orders
                 .try_send(Order::Command {
                     command: set().erase(),
-                    told,
+                    reply,
                 })
                 .unwrap();
             answer
@@ -368,18 +368,18 @@ async fn of_steps_that_take_two_commits_the_later_word_stays() {
 async fn each_of_several_orders_is_carried_out() {
     let rig = Rig::open().await;
     let held = rig.script.events.lock().unwrap();
-    let (told, first) = oneshot::channel();
+    let (reply, first) = oneshot::channel();
     rig.engine
         .orders
         .try_send(Order::Command {
             command: command::Status {}.erase(),
-            told,
+            reply,
         })
         .unwrap();
     let (done, locked) = oneshot::channel();
     rig.engine.orders.try_send(Order::Lock { done }).unwrap();
-    let (told, state) = oneshot::channel();
-    rig.engine.orders.try_send(Order::Store { told }).unwrap();
+    let (reply, state) = oneshot::channel();
+    rig.engine.orders.try_send(Order::Store { reply }).unwrap();
     drop(held);
     first.await.unwrap().unwrap();
     locked.await.expect("it is not passed over").unwrap();
@@ -446,7 +446,7 @@ async fn the_network_does_what_the_engine_wants_of_it() {
         Ok((machine, first))
     });
     rig.engine.unlock(open).await.unwrap();
-    for told in [
+    for reply in [
         "protect 1",
         "close 2",
         "refuse 3",
@@ -454,7 +454,7 @@ async fn the_network_does_what_the_engine_wants_of_it() {
         "publish in 5",
         "subscribe [6]",
     ] {
-        assert_eq!(rig.command().await, told);
+        assert_eq!(rig.command().await, reply);
     }
 }
 
@@ -471,7 +471,7 @@ async fn a_node_whose_network_is_gone_ends() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_failed_commit_drops_its_effects_tells_all_who_wait_and_ends_the_thread() {
     let mut rig = Rig::open().await;
-    let (told, waiting) = oneshot::channel();
+    let (reply, waiting) = oneshot::channel();
     let long = command::AwaitPairing {
         id: InvitationId::from_bytes([0; 16]),
         seen: PairingStage::Open,
@@ -480,7 +480,7 @@ async fn a_failed_commit_drops_its_effects_tells_all_who_wait_and_ends_the_threa
         .orders
         .try_send(Order::Command {
             command: long.erase(),
-            told,
+            reply,
         })
         .unwrap();
     *rig.store.fault.lock().unwrap() = Some(StoreFault::Full);
@@ -553,21 +553,21 @@ async fn a_command_that_waited_behind_a_failed_commit_is_known_not_to_be_saved()
             .orders
             .try_send(Order::Command {
                 command: set().erase(),
-                told: first,
+                reply: first,
             })
             .unwrap();
 
         rig.engine
             .orders
             .try_send(Order::Store {
-                told: oneshot::channel().0,
+                reply: oneshot::channel().0,
             })
             .unwrap();
         rig.engine
             .orders
             .try_send(Order::Command {
                 command: set().erase(),
-                told: second,
+                reply: second,
             })
             .unwrap();
         drop(held);
@@ -702,12 +702,12 @@ async fn callers_that_hung_up_make_room_for_others() {
         seen: PairingStage::Open,
     };
     for _ in 0..TICKETS_MAX {
-        let (told, _) = oneshot::channel();
+        let (reply, _) = oneshot::channel();
         rig.engine
             .orders
             .send(Order::Command {
                 command: long().erase(),
-                told,
+                reply,
             })
             .await
             .unwrap();
@@ -718,12 +718,12 @@ async fn callers_that_hung_up_make_room_for_others() {
     rig.engine.run(command::Status {}).await.unwrap();
     let mut kept = Vec::new();
     for _ in 0..TICKETS_MAX {
-        let (told, answer) = oneshot::channel();
+        let (reply, answer) = oneshot::channel();
         rig.engine
             .orders
             .send(Order::Command {
                 command: long().erase(),
-                told,
+                reply,
             })
             .await
             .unwrap();
@@ -744,13 +744,13 @@ async fn a_thread_that_is_far_behind_says_that_it_is_busy() {
     let mut refused = 0;
     let mut kept = Vec::new();
     for _ in 0..ORDERS_MAX + BATCH_EVENTS_MAX + 2 {
-        let (told, answer) = oneshot::channel();
+        let (reply, answer) = oneshot::channel();
         refused += usize::from(
             rig.engine
                 .orders
                 .try_send(Order::Command {
                     command: set().erase(),
-                    told,
+                    reply,
                 })
                 .is_err(),
         );

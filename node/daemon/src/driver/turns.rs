@@ -34,11 +34,18 @@ pub(super) struct Turns<E> {
     waiting_bytes: usize,
 }
 
+/// The events of one lane.
 struct Queue<E> {
-    /// The events with their numbers of arrival.
-    events: VecDeque<(u64, Arrival, E)>,
+    events: VecDeque<Queued<E>>,
     /// After a slow step, the lane waits behind all that had arrived by then.
     not_before: u64,
+}
+
+struct Queued<E> {
+    /// The event's position in the order of arrival.
+    number: u64,
+    arrival: Arrival,
+    event: E,
 }
 
 /// Who is charged for a step.
@@ -52,13 +59,10 @@ enum Party {
 
 impl<E> Turns<E> {
     pub(super) fn new() -> Self {
-        let queues = BTreeMap::new();
-        let origins = BTreeMap::new();
-        let served_until = BTreeMap::new();
         Self {
-            queues,
-            origins,
-            served_until,
+            queues: BTreeMap::new(),
+            origins: BTreeMap::new(),
+            served_until: BTreeMap::new(),
             virtual_now: Duration::ZERO,
             arrivals: 0,
             waiting: 0,
@@ -78,44 +82,58 @@ impl<E> Turns<E> {
             events: VecDeque::new(),
             not_before: 0,
         });
-        queue.events.push_back((self.arrivals, arrival, event));
+        queue.events.push_back(Queued {
+            number: self.arrivals,
+            arrival,
+            event,
+        });
     }
 
+    /// Removes the event whose turn has come.
     pub(super) fn pop(&mut self) -> Option<E> {
-        let posts = self
-            .queues
-            .iter()
-            .filter(|(lane, _)| matches!(lane, Lane::Posts(_)));
-        let oldest_post = posts
-            .map(|(_, queue)| queue.events[0].0)
-            .min()
-            .unwrap_or(u64::MAX);
-        let heads = self.queues.iter().filter_map(|(lane, queue)| {
-            let (number, arrival, _) = queue.events[0];
-            let debts = self
-                .parties(arrival)
-                .into_iter()
-                .filter_map(|party| self.served_until.get(&party?).copied());
-            let may_go = *lane != Lane::AfterPosts || number < oldest_post;
-            may_go.then(|| {
-                (
-                    debts.fold(self.virtual_now, Duration::max),
-                    number.max(queue.not_before),
-                    *lane,
-                )
-            })
-        });
-        let (start, _, lane) = heads.min()?;
+        let (start, lane) = self.next_lane()?;
         let queue = self.queues.get_mut(&lane)?;
-        let (_, arrival, event) = queue.events.pop_front()?;
+        let queued = queue.events.pop_front()?;
         if queue.events.is_empty() {
             self.queues.remove(&lane);
         }
 
         self.virtual_now = start;
         self.waiting -= 1;
-        self.waiting_bytes -= arrival.size_bytes;
-        Some(event)
+        self.waiting_bytes -= queued.arrival.size_bytes;
+        Some(queued.event)
+    }
+
+    /// Finds the lane with the earliest virtual start time, and returns both. The order of arrival
+    /// breaks ties.
+    fn next_lane(&self) -> Option<(Duration, Lane)> {
+        let oldest_post = self
+            .queues
+            .iter()
+            .filter(|(lane, _)| matches!(lane, Lane::Posts(_)))
+            .map(|(_, queue)| queue.events[0].number)
+            .min()
+            .unwrap_or(u64::MAX);
+
+        let candidates = self.queues.iter().filter_map(|(lane, queue)| {
+            let head = &queue.events[0];
+            if *lane == Lane::AfterPosts && head.number >= oldest_post {
+                return None;
+            }
+            let position = head.number.max(queue.not_before);
+            Some((self.start_time(head.arrival), position, *lane))
+        });
+        let (start, _, lane) = candidates.min()?;
+        Some((start, lane))
+    }
+
+    /// The virtual time at which all who are charged for this event have their next turn.
+    fn start_time(&self, arrival: Arrival) -> Duration {
+        self.parties(arrival)
+            .into_iter()
+            .flatten()
+            .filter_map(|party| self.served_until.get(&party).copied())
+            .fold(self.virtual_now, Duration::max)
     }
 
     /// Learns where links come from. It must see each event that is handled, whether or not that
@@ -132,7 +150,7 @@ impl<E> Turns<E> {
         };
     }
 
-    /// Notes how long the step for an event took.
+    /// Charges the time of an event's step to those who caused it.
     pub(super) fn took(&mut self, arrival: Arrival, time: Duration) {
         if time < SLOW_STEP {
             // Time passes for those who wait, or quick steps could starve them.
@@ -152,6 +170,8 @@ impl<E> Turns<E> {
             .and_modify(|queue| queue.not_before = self.arrivals);
     }
 
+    /// Who is charged for an event: its address or else its lane, and also the shared turn of large
+    /// messages if it is one.
     fn parties(&self, Arrival { lane, size_bytes }: Arrival) -> [Option<Party>; 2] {
         let origin = if let Lane::Link(link) = lane {
             self.origins.get(&link).copied()

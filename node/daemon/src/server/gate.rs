@@ -25,6 +25,7 @@ use zeroize::Zeroizing;
 
 use crate::Node;
 
+/// The routes that need no passphrase in a header.
 const OPEN: [Route; 9] = [
     ShowStatus::ROUTE,
     Stop::ROUTE,
@@ -59,17 +60,14 @@ async fn check(
         .extensions()
         .get::<MatchedPath>()
         .map_or("", MatchedPath::as_str);
-    if OPEN
-        .iter()
-        .any(|open| open.is(request.method().as_str(), route))
-    {
+    let method = request.method().as_str();
+    if OPEN.iter().any(|exempt| exempt.is(method, route)) {
         let has_passphrase = [Unlock::ROUTE.path, ChangePassphrase::ROUTE.path].contains(&route);
         let from_file = has_passphrase && request.headers().contains_key(PASSPHRASE_FILE_HEADER);
         let response = next.run(request).await;
-        node.gate.from_file.fetch_or(
-            from_file && response.status().is_success(),
-            Ordering::Relaxed,
-        );
+        if from_file && response.status().is_success() {
+            node.gate.from_file.store(true, Ordering::Relaxed);
+        }
         return Ok(response);
     }
 
@@ -103,6 +101,7 @@ async fn check(
     Ok(response.map(|body| Body::from_stream(body.into_data_stream().take_until(closed))))
 }
 
+/// The failure for a request that lacks the passphrase.
 async fn refusal(node: &Node) -> Failure {
     // The command line prompts only if it sees an assistant's folder. This has the folder recreated
     // if somebody deleted it.

@@ -90,10 +90,10 @@ impl Socket {
 
     fn bind_again(&mut self) {
         match Self::bind(self.path()) {
-            Ok(mut again) => {
+            Ok(mut rebound) => {
                 tracing::warn!("the control socket was gone, and is there again");
-                again.gone = self.gone();
-                *self = again;
+                rebound.gone = self.gone();
+                *self = rebound;
             }
             Err(failure) => tracing::debug!(id = failure.id, "the control socket is gone"),
         }
@@ -111,15 +111,16 @@ pub async fn serve(
     mut socket: Socket,
     owner: User,
     router: Router,
-    pace: Pace,
+    limits: Pace,
     mut stopping: watch::Receiver<bool>,
 ) {
     let mut connections = JoinSet::new();
-    let mut kept_out = LogLimiter::default();
-    let mut foreign = LogLimiter::default();
+    let mut accept_warnings = LogLimiter::default();
+    let mut other_user_warnings = LogLimiter::default();
     loop {
+        let has_capacity = connections.len() < limits.connections_max;
         let accepted = tokio::select! {
-            accepted = socket.listener.accept(), if connections.len() < pace.connections_max => accepted,
+            accepted = socket.listener.accept(), if has_capacity => accepted,
             Some(_) = connections.join_next() => continue,
             () = socket.gone.notified() => {
                 socket.bind_again();
@@ -131,7 +132,7 @@ pub async fn serve(
         let stream = match accepted {
             Ok(stream) => stream,
             Err(error) => {
-                if let Some(times) = kept_out.count() {
+                if let Some(times) = accept_warnings.count() {
                     tracing::warn!(why = %error, times, "a caller could not be let in");
                 }
                 sleep(ACCEPT_PAUSE).await;
@@ -140,22 +141,20 @@ pub async fn serve(
         };
 
         if local_socket::peer_user(&stream).as_ref() != Some(&owner) {
-            if let Some(times) = foreign.count() {
+            if let Some(times) = other_user_warnings.count() {
                 tracing::warn!(times, "a caller of another user was cut off");
             }
-            connections.spawn(turn_away(stream, pace));
+            connections.spawn(turn_away(stream, limits));
         } else {
             let router = router.clone();
-            let answer = move |request| answer(request, router.clone(), pace);
-            connections.spawn(converse(stream, pace, stopping.clone(), answer));
+            let answer = move |request| answer(request, router.clone(), limits);
+            connections.spawn(converse(stream, limits, stopping.clone(), answer));
         }
     }
 
     drop(socket);
-    let _ = tokio::time::timeout(GOODBYE, async {
-        while connections.join_next().await.is_some() {}
-    })
-    .await;
+    let all_finished = async { while connections.join_next().await.is_some() {} };
+    let _ = tokio::time::timeout(GOODBYE, all_finished).await;
 }
 
 /// The transport by which the daemon's own page calls the router.
@@ -173,47 +172,48 @@ pub fn inside(router: Router, stopping: watch::Receiver<bool>) -> Direct {
     })
 }
 
-async fn turn_away(mut stream: local_socket::Stream, pace: Pace) {
+/// Answers another user with `403 Forbidden`, without reading the request.
+async fn turn_away(mut stream: local_socket::Stream, limits: Pace) {
     let error = error_json(&NodeRefusal::OtherUser {}.into());
     let body = serde_json::to_string(&error).expect("an error's JSON has string keys only");
     let head = "HTTP/1.1 403 Forbidden\r\ncontent-type: application/json\r\nconnection: close\r\n";
-    let whole = format!("{head}content-length: {}\r\n\r\n{body}", body.len());
-    let _ = tokio::time::timeout(pace.deadline, stream.write_all(whole.as_bytes())).await;
+    let response = format!("{head}content-length: {}\r\n\r\n{body}", body.len());
+    let _ = tokio::time::timeout(limits.deadline, stream.write_all(response.as_bytes())).await;
 }
 
 /// Answers the requests of one connection, until it ends or the node stops.
 pub async fn converse<F: Future<Output = Response>>(
     stream: impl AsyncRead + AsyncWrite + Unpin,
-    pace: Pace,
+    limits: Pace,
     mut stopping: watch::Receiver<bool>,
     answer: impl Fn(Request<Incoming>) -> F,
 ) {
-    let served = http1::Builder::new()
+    let connection = http1::Builder::new()
         .timer(TokioTimer::new())
         // Nobody needs the `Date` header, and it can't be written if the clock jumps to
         // before 1970.
         .auto_date_header(false)
-        .header_read_timeout(pace.deadline)
+        .header_read_timeout(limits.deadline)
         .max_buf_size(HEAD_MAX_BYTES)
         .serve_connection(
             TokioIo::new(stream),
             service_fn(move |request| answer(request).map(Ok::<_, Infallible>)),
         );
-    let mut served = pin!(served);
+    let mut connection = pin!(connection);
     tokio::select! {
         // An error means that the client hung up or was too slow.
-        _ = served.as_mut() => return,
-        _ = stopping.wait_for(|stopping| *stopping) => served.as_mut().graceful_shutdown(),
+        _ = connection.as_mut() => return,
+        _ = stopping.wait_for(|stopping| *stopping) => connection.as_mut().graceful_shutdown(),
     }
-    let _ = served.await;
+    let _ = connection.await;
 }
 
 /// Reads the body of a request, and passes both to the router.
-pub async fn answer(request: Request<Incoming>, router: Router, pace: Pace) -> Response {
+pub async fn answer(request: Request<Incoming>, router: Router, limits: Pace) -> Response {
     let too_slow = || {
-        sleep(pace.deadline).map(|()| {
+        sleep(limits.deadline).map(|()| {
             NodeRefusal::TooSlow {
-                seconds: pace.deadline.as_secs(),
+                seconds: limits.deadline.as_secs(),
             }
             .into()
         })
@@ -221,7 +221,7 @@ pub async fn answer(request: Request<Incoming>, router: Router, pace: Pace) -> R
     body::answer(
         request.map(Body::new),
         router,
-        pace.file_max_bytes,
+        limits.file_max_bytes,
         too_slow,
     )
     .await

@@ -62,6 +62,22 @@ const TYPES: [&str; 10] = [
     "home", "work", "cell", "fax", "pager", "pref", "text", "video", "postal", "parcel",
 ];
 
+/// The fields of an event that are written without escapes, since their values have a syntax.
+const UNESCAPED_FIELDS: [&str; 12] = [
+    "repeats",
+    "duration",
+    "status",
+    "class",
+    "transp",
+    "sequence",
+    "created",
+    "last_modified",
+    "url",
+    "categories",
+    "organizer",
+    "attendee",
+];
+
 /// One record while it is written.
 struct Component {
     /// The fields that are not written yet. A list has several texts.
@@ -69,31 +85,31 @@ struct Component {
     written: String,
 }
 
+/// Writes a contact as a vCard.
 pub(super) fn card(record: &Json) -> String {
     let mut card = Component::begin("VCARD", record);
     card.line("VERSION", "3.0");
     card.left
         .retain(|name, _| !matches!(name.as_str(), "vcard_version" | "prodid"));
-    let parts = NAME_PARTS.map(|part| card.escaped(part));
-    let name = [card.escaped("name"), format!("{} {}", parts[1], parts[0])];
-    card.line(
-        "FN",
-        name.iter()
-            .map(|name| name.trim())
-            .find(|name| !name.is_empty())
-            .unwrap_or_default(),
-    );
-    card.line("N", &parts.join(";"));
-    let mut groups = 0;
 
-    for (property, labelled, parts) in CARD {
-        for number in card.numbers(parts) {
+    let parts = NAME_PARTS.map(|part| card.escaped(part));
+    let [family_name, given_name, ..] = &parts;
+    let mut full_name = card.escaped("name");
+    if full_name.trim().is_empty() {
+        full_name = format!("{given_name} {family_name}");
+    }
+    card.line("FN", full_name.trim());
+    card.line("N", &parts.join(";"));
+
+    let mut groups = 0;
+    for (property, label_field, parts) in CARD {
+        for suffix in card.numbers(parts) {
             let values: Vec<String> = parts
                 .iter()
-                .map(|part| card.escaped(&format!("{part}{number}")))
+                .map(|part| card.escaped(&format!("{part}{suffix}")))
                 .collect();
-            let label = card.take(&format!("{labelled}{number}.label"));
-            let (types, words): (Vec<&str>, Vec<&str>) = label
+            let label = card.take(&format!("{label_field}{suffix}.label"));
+            let (types, custom_labels): (Vec<&str>, Vec<&str>) = label
                 .split_terminator(", ")
                 .partition(|word| TYPES.contains(word));
             let mut head = if types.is_empty() {
@@ -102,12 +118,12 @@ pub(super) fn card(record: &Json) -> String {
                 format!("{property};TYPE={}", types.join(","))
             };
 
-            if !words.is_empty() {
+            if !custom_labels.is_empty() {
                 groups += 1;
                 head = format!("item{groups}.{head}");
                 card.line(
                     &format!("item{groups}.X-ABLabel"),
-                    &escape(&words.join(", ")),
+                    &escape(&custom_labels.join(", ")),
                 );
             }
             card.line(&head, &values.join(";"));
@@ -132,20 +148,58 @@ pub(super) fn card(record: &Json) -> String {
 /// `exported` is RFC 3339.
 pub(super) fn event(record: &Json, exported: &str) -> Option<String> {
     let mut event = Component::begin("VEVENT", record);
-    let uid = Some(event.escaped("uid")).filter(|uid| !uid.is_empty());
-    event.line(
-        "UID",
-        &uid.unwrap_or_else(|| escape(record["record"].as_str().unwrap_or_default())),
-    );
+    let mut uid = event.escaped("uid");
+    if uid.is_empty() {
+        uid = escape(record["record"].as_str().unwrap_or_default());
+    }
+    event.line("UID", &uid);
+    let exported_at = exported.parse::<Timestamp>().ok()?;
     event.line(
         "DTSTAMP",
-        &exported
-            .parse::<Timestamp>()
-            .ok()?
-            .strftime("%Y%m%dT%H%M%SZ")
-            .to_string(),
+        &exported_at.strftime("%Y%m%dT%H%M%SZ").to_string(),
     );
+    write_times(&mut event)?;
 
+    for (property, field) in [
+        ("SUMMARY", "title"),
+        ("LOCATION", "place"),
+        ("DESCRIPTION", "description"),
+    ] {
+        for text in event.take_all(field) {
+            event.line(property, &escape(&text));
+        }
+    }
+    for field in UNESCAPED_FIELDS {
+        let property = if field == "repeats" {
+            "RRULE".to_owned()
+        } else {
+            token(field)
+        };
+        for text in event.take_all(field) {
+            event.line(&property, &text);
+        }
+    }
+
+    let reminders = event.take_all("reminder");
+    event.rest();
+    for trigger in reminders {
+        let is_duration = trigger.contains('P');
+        let property = if is_duration {
+            "TRIGGER"
+        } else {
+            "TRIGGER;VALUE=DATE-TIME"
+        };
+        event
+            .written
+            .push_str("BEGIN:VALARM\r\nACTION:DISPLAY\r\nDESCRIPTION:\r\n");
+        event.line(property, &trigger);
+        event.line("END", "VALARM");
+    }
+    Some(event.end("VEVENT"))
+}
+
+/// Writes an event's start, end and exceptions. Returns `None` if it has no start.
+fn write_times(event: &mut Component) -> Option<()> {
     // A series keeps its local hour across daylight saving changes only if it names its zone.
     let name = event
         .take("from.zone")
@@ -153,7 +207,7 @@ pub(super) fn event(record: &Json, exported: &str) -> Option<String> {
         .ok()
         .and_then(|zone| zone.name());
     let zone = name.and_then(|name| Some((TimeZone::get(&name).ok()?, format!(";TZID={name}"))));
-    let mut time = |moment: &str, day: &str| {
+    let mut take_time = |moment: &str, day: &str| {
         let at = event.take(moment);
         let floating = event.take(&format!("{moment}_text"));
         let day = event.take(day);
@@ -164,20 +218,23 @@ pub(super) fn event(record: &Json, exported: &str) -> Option<String> {
             (Err(_), _) => floating,
         }
     };
-    let start = Some(time("from", "date")).filter(|start| !start.is_empty())?;
-    let mut times = vec![("DTSTART", start), ("DTEND", time("to", "ends_before"))];
+    let start = take_time("from", "date");
+    if start.is_empty() {
+        return None;
+    }
+    let mut times = vec![
+        ("DTSTART", start),
+        ("DTEND", take_time("to", "ends_before")),
+    ];
 
     for (property, field) in [
         ("RECURRENCE-ID", "recurrence_id"),
         ("EXDATE", "exdate"),
         ("RDATE", "rdate"),
     ] {
-        times.extend(
-            event
-                .take_all(field)
-                .into_iter()
-                .map(|time| (property, time)),
-        );
+        for time in event.take_all(field) {
+            times.push((property, time));
+        }
     }
 
     for (property, time) in times.iter().filter(|(_, time)| !time.is_empty()) {
@@ -188,48 +245,7 @@ pub(super) fn event(record: &Json, exported: &str) -> Option<String> {
         };
         event.line(&format!("{property}{parameter}"), time);
     }
-
-    for (property, field) in [
-        ("SUMMARY", "title"),
-        ("LOCATION", "place"),
-        ("DESCRIPTION", "description"),
-    ] {
-        event
-            .take_all(field)
-            .iter()
-            .for_each(|text| event.line(property, &escape(text)));
-    }
-
-    let unescaped = "repeats duration status class transp sequence created last_modified url categories organizer attendee";
-    for field in unescaped.split(' ') {
-        let property = if field == "repeats" {
-            "RRULE".to_owned()
-        } else {
-            token(field)
-        };
-        event
-            .take_all(field)
-            .iter()
-            .for_each(|text| event.line(&property, text));
-    }
-
-    let reminders = event.take_all("reminder");
-    event.rest();
-    for trigger in reminders {
-        event
-            .written
-            .push_str("BEGIN:VALARM\r\nACTION:DISPLAY\r\nDESCRIPTION:\r\n");
-        event.line(
-            if trigger.contains('P') {
-                "TRIGGER"
-            } else {
-                "TRIGGER;VALUE=DATE-TIME"
-            },
-            &trigger,
-        );
-        event.line("END", "VALARM");
-    }
-    Some(event.end("VEVENT"))
+    Some(())
 }
 
 impl Component {
@@ -290,13 +306,9 @@ impl Component {
     /// Writes one folded line. Control characters are dropped, so no value can begin a property of
     /// its own.
     fn line(&mut self, head: &str, value: &str) {
+        let letters = head.chars().chain([':']).chain(value.chars());
         let mut length = 0;
-        for letter in head
-            .chars()
-            .chain([':'])
-            .chain(value.chars())
-            .filter(|c| *c == '\t' || !c.is_ascii_control())
-        {
+        for letter in letters.filter(|letter| *letter == '\t' || !letter.is_ascii_control()) {
             if length + letter.len_utf8() > LINE_MAX_BYTES {
                 self.written.push_str("\r\n ");
                 length = 1;
@@ -307,6 +319,7 @@ impl Component {
         self.written.push_str("\r\n");
     }
 
+    /// Writes each field that is left as an `X-` property.
     fn rest(&mut self) {
         for (name, texts) in std::mem::take(&mut self.left) {
             if !name.ends_with(".property") && !name.ends_with(".zone") {
@@ -332,6 +345,7 @@ fn escape(text: &str) -> String {
         .replace('\n', "\\n")
 }
 
+/// Converts a name to the capitals, digits and hyphens that a property's name may have.
 fn token(name: &str) -> String {
     name.to_ascii_uppercase()
         .replace(|letter: char| !letter.is_ascii_alphanumeric(), "-")

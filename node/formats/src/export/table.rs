@@ -15,7 +15,7 @@ use super::texts;
 #[derive(Default)]
 pub(super) struct Table {
     schema: Option<&'static Schema>,
-    /// Each field's place in a row.
+    /// Each field's index in a row.
     columns: HashMap<String, usize>,
     rows: Vec<(String, Vec<String>)>,
 }
@@ -27,12 +27,13 @@ impl Table {
             .and_then(|path| path.split_once('/'))
             .unwrap_or_default();
         self.schema = Kind::parse(kind).ok().as_ref().and_then(Schema::of);
+
         let mut row = Vec::new();
         for (name, field) in record["fields"].as_object().into_iter().flatten() {
             let next = self.columns.len();
-            let place = *self.columns.entry(name.clone()).or_insert(next);
-            row.resize(row.len().max(place + 1), String::new());
-            row[place] = no_formula(&texts(field).join("; "));
+            let index = *self.columns.entry(name.clone()).or_insert(next);
+            row.resize(row.len().max(index + 1), String::new());
+            row[index] = no_formula(&texts(field).join("; "));
         }
         self.rows.push((no_formula(id), row));
     }
@@ -40,6 +41,7 @@ impl Table {
     pub(super) fn write(&self, out: &mut impl Write) -> io::Result<()> {
         // Without this byte order mark, Excel reads UTF-8 as its legacy encoding.
         out.write_all("\u{feff}".as_bytes())?;
+
         let rank = |name: &str| {
             self.schema?
                 .fields
@@ -49,9 +51,10 @@ impl Table {
         let mut columns: Vec<(&str, usize)> = self
             .columns
             .iter()
-            .map(|(name, place)| (&**name, *place))
+            .map(|(name, index)| (&**name, *index))
             .collect();
         columns.sort_by_cached_key(|(name, _)| (rank(name).unwrap_or(usize::MAX), *name));
+
         let mut csv = csv::WriterBuilder::new()
             .terminator(csv::Terminator::CRLF)
             .from_writer(out);
@@ -64,7 +67,7 @@ impl Table {
         for (id, row) in &self.rows {
             let cells = columns
                 .iter()
-                .map(|(_, place)| row.get(*place).map_or("", String::as_str));
+                .map(|(_, index)| row.get(*index).map_or("", String::as_str));
             csv.write_record([id.as_str()].into_iter().chain(cells))?;
         }
         csv.flush()
@@ -80,11 +83,8 @@ const SEPARATORS: [char; 4] = [';', '\t', '\n', '\r'];
 pub fn no_formula(cell: &str) -> String {
     let mut safe = String::with_capacity(cell.len());
     for part in cell.split_inclusive(SEPARATORS) {
-        let may_run = match part
-            .trim_start_matches(|c: char| c.is_whitespace() || c == '"')
-            .chars()
-            .next()
-        {
+        let trimmed = part.trim_start_matches(|c: char| c.is_whitespace() || c == '"');
+        let may_run = match trimmed.chars().next() {
             Some('=' | '@' | '＝' | '＠') => true,
             // Right behind a separator, even a plain number would run on into the next cells of the
             // line.

@@ -35,11 +35,11 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
     for (line, cells) in rows {
         let mut entry = Entry::on(line);
         entry.text("seller", "Amazon");
-        for (title, cell) in titles
-            .iter()
-            .zip(&cells)
-            .filter(|(_, cell)| !matches!(*cell, "Not Available" | "Not Applicable"))
-        {
+        for (title, cell) in titles.iter().zip(&cells) {
+            if matches!(cell, "Not Available" | "Not Applicable") {
+                continue;
+            }
+
             let number = Numbers::with_point('.')
                 .amount(cell.trim_matches('\''))
                 .map(|amount| amount.signed());

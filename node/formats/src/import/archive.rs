@@ -32,7 +32,9 @@ pub struct Archive<R> {
 /// How many more bytes may be unpacked from an archive. Mail and health exports are streamed, so
 /// only the compression ratio limits them.
 pub struct UnpackBudget {
+    /// For the members that are held in memory.
     kept: u64,
+    /// For all members, streamed ones included.
     all: u64,
 }
 
@@ -53,14 +55,14 @@ impl UnpackBudget {
         size_bytes <= self.all
     }
 
-    /// Reads a member, unless its format is unsupported or it exceeds the budget. The `claimed`
-    /// size is not trusted.
-    pub fn unpack(&mut self, file: &mut dyn Read, name: String, claimed: u64) -> Member {
-        let most = self.all.min(self.kept).min(FILE_MAX_BYTES as u64);
+    /// Reads a member, unless its format is unsupported or it exceeds the budget. The
+    /// `claimed_bytes` size is not trusted.
+    pub fn unpack(&mut self, file: &mut dyn Read, name: String, claimed_bytes: u64) -> Member {
+        let limit = self.all.min(self.kept).min(FILE_MAX_BYTES as u64);
         let mut file = file.take(self.all.saturating_add(1));
         let mut bytes = Vec::new();
         let mut mail = None;
-        let left_out = match unreadable(&mut file, &name, &mut bytes) {
+        let rejection = match unreadable(&mut file, &name, &mut bytes) {
             Some(LooksLike::Mail) => Some(match Survey::read(&mut bytes.chain(&mut file)) {
                 Ok(_) if file.limit() == 0 => LooksLike::TooLarge,
                 Ok(survey) => {
@@ -71,31 +73,34 @@ impl UnpackBudget {
             }),
             None if health::is_medical_record(&name) => Some(LooksLike::MedicalRecord),
             None if detect::is_health_export(&bytes, &name) => {
-                let condensed = health::condense(&mut bytes.chain(&mut file));
-                // The checksum is compared at the member's end.
-                match condensed
-                    .and_then(|condensed| io::copy(&mut file, &mut io::sink()).map(|_| condensed))
-                {
+                // The checksum is compared at the member's end, so the rest is read too.
+                let condensed =
+                    health::condense(&mut bytes.chain(&mut file)).and_then(|condensed| {
+                        io::copy(&mut file, &mut io::sink())?;
+                        Ok(condensed)
+                    });
+                match condensed {
                     Ok(condensed) => {
                         bytes = condensed;
-                        (file.limit() == 0 || bytes.len() as u64 > most)
+                        (file.limit() == 0 || bytes.len() as u64 > limit)
                             .then_some(LooksLike::TooLarge)
                     }
                     Err(_) => Some(LooksLike::Damaged),
                 }
             }
-            None if claimed > most => Some(LooksLike::TooLarge),
-            None => match file.by_ref().take(most + 1).read_to_end(&mut bytes) {
-                Ok(_) => (bytes.len() as u64 > most).then_some(LooksLike::TooLarge),
+            None if claimed_bytes > limit => Some(LooksLike::TooLarge),
+            None => match file.by_ref().take(limit + 1).read_to_end(&mut bytes) {
+                Ok(_) => (bytes.len() as u64 > limit).then_some(LooksLike::TooLarge),
                 Err(_) => Some(LooksLike::Damaged),
             },
-            what => what,
+            other => other,
         };
+
         self.all = file.limit().saturating_sub(1);
         self.kept = self.kept.saturating_sub(bytes.len() as u64);
         Member {
             name,
-            content: left_out.map_or(Ok(bytes), Err),
+            content: rejection.map_or(Ok(bytes), Err),
             mail,
         }
     }
@@ -112,10 +117,10 @@ pub struct Member {
 impl Member {
     /// A member that is skipped.
     #[must_use]
-    pub const fn left_out(name: String, why: LooksLike) -> Self {
+    pub const fn left_out(name: String, looks_like: LooksLike) -> Self {
         Self {
             name,
-            content: Err(why),
+            content: Err(looks_like),
             mail: None,
         }
     }
@@ -125,15 +130,19 @@ impl<R: Read + Seek> Archive<R> {
     /// Opens `file`, which has `size_bytes`, if it is an archive.
     pub fn open(mut file: R, size_bytes: u64) -> Option<Self> {
         let mut magic = [0; 4];
-        file.read_exact(&mut magic)
-            .ok()
-            .filter(|()| magic == ZIP_ENTRY)?;
+        if file.read_exact(&mut magic).is_err() || magic != ZIP_ENTRY {
+            return None;
+        }
+
         let zip = ZipArchive::new(file).ok()?;
-        let room = UnpackBudget::of(size_bytes);
-        OFFICE
-            .iter()
-            .all(|part| zip.index_for_name(part).is_none())
-            .then_some(Self { zip, next: 0, room })
+        if OFFICE.iter().any(|part| zip.index_for_name(part).is_some()) {
+            return None;
+        }
+        Some(Self {
+            zip,
+            next: 0,
+            room: UnpackBudget::of(size_bytes),
+        })
     }
 }
 

@@ -53,10 +53,11 @@ impl Budget {
 
     /// Counts a paper that would be kept as it is, and returns whether there is room for it.
     pub fn takes_original(&mut self, bytes: usize) -> bool {
-        self.originals_bytes
-            .checked_sub(bytes as u64)
-            .map(|left| self.originals_bytes = left)
-            .is_some()
+        let Some(remaining) = self.originals_bytes.checked_sub(bytes as u64) else {
+            return false;
+        };
+        self.originals_bytes = remaining;
+        true
     }
 
     /// Counts whole records, and returns whether the budget still holds.
@@ -68,19 +69,20 @@ impl Budget {
 
     /// Counts a value, and returns whether the budget still holds.
     pub(super) fn takes_value(&mut self, value: &Value) -> bool {
-        let scalar = |scalar: &Scalar| match scalar {
+        let size_of = |scalar: &Scalar| match scalar {
             Scalar::Text(text) => PART_BYTES + text.len(),
             Scalar::Bytes(bytes) => PART_BYTES + bytes.len(),
             _ => PART_BYTES,
         };
-        self.takes(match value {
-            Value::Scalar(one) => scalar(one),
-            Value::List(items) => PART_BYTES + items.iter().map(scalar).sum::<usize>(),
+        let bytes = match value {
+            Value::Scalar(scalar) => size_of(scalar),
+            Value::List(items) => PART_BYTES + items.iter().map(size_of).sum::<usize>(),
             Value::Map(pairs) => pairs
                 .iter()
-                .map(|(name, one)| PART_BYTES + name.len() + scalar(one))
+                .map(|(name, scalar)| PART_BYTES + name.len() + size_of(scalar))
                 .sum(),
-        })
+        };
+        self.takes(bytes)
     }
 
     /// Counts a record without its values, and returns whether the budget still holds.
@@ -114,8 +116,6 @@ pub(super) fn label(text: &str) -> String {
     if text.len() <= LABEL_MAX_BYTES {
         return text.to_owned();
     }
-    format!(
-        "{}…",
-        &text[..text.floor_char_boundary(LABEL_MAX_BYTES - '…'.len_utf8())]
-    )
+    let end = text.floor_char_boundary(LABEL_MAX_BYTES - '…'.len_utf8());
+    format!("{}…", &text[..end])
 }

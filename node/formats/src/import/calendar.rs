@@ -54,16 +54,14 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
     let lines = unfolded(bytes);
     let mut events = Vec::new();
     let zones = Zones::of(&lines);
+
     for (line, text) in lines {
         let Some(property) = Property::parse(&text) else {
             entries.skip(line, Reason::NoColon {});
             continue;
         };
-        match (
-            property.name.as_str(),
-            property.value.trim().to_uppercase().as_str(),
-            &mut open,
-        ) {
+        let value = property.value.trim().to_uppercase();
+        match (property.name.as_str(), value.as_str(), &mut open) {
             ("BEGIN", "VEVENT", _) => {
                 let event = Event {
                     entry: Entry::on(line),
@@ -80,12 +78,8 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
             }
             ("END", "VEVENT", _) => events.extend(open.take().map(|(event, _)| event)),
             ("BEGIN", what @ ("VTODO" | "VJOURNAL" | "VFREEBUSY"), None) => {
-                entries.skip(
-                    line,
-                    Reason::OtherThing {
-                        what: what.to_owned(),
-                    },
-                );
+                let what = what.to_owned();
+                entries.skip(line, Reason::OtherThing { what });
             }
             ("BEGIN", _, Some((_, depth))) => *depth += 1,
             ("END", _, Some((_, depth))) => *depth = depth.saturating_sub(1),
@@ -117,42 +111,45 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
 /// Adds the newest version of each event, and lists the others as skipped.
 fn push_newest(mut events: Vec<Event>, entries: &mut Entries) -> Result<(), ImportError> {
     let mut versions = HashMap::<_, Vec<usize>>::new();
-    for (at, event) in events
-        .iter()
-        .enumerate()
-        .filter(|(_, event)| !event.entry.get("uid").is_empty())
-    {
+    for (index, event) in events.iter().enumerate() {
+        let uid = event.entry.get("uid");
+        if uid.is_empty() {
+            continue;
+        }
+        // An occurrence whose moment is unknown is compared as it is written.
         let occurrence = event
             .occurrence
             .ok_or_else(|| event.entry.get("recurrence_id"));
-        versions
-            .entry((event.entry.get("uid"), occurrence))
-            .or_default()
-            .push(at);
+        versions.entry((uid, occurrence)).or_default().push(index);
     }
 
     let mut replaced_by = HashMap::new();
-    for ((uid, _), same) in versions {
-        let Some(newest) = same.iter().copied().max_by_key(|at| events[*at].revision()) else {
+    for ((uid, _), group) in versions {
+        let Some(newest) = group
+            .iter()
+            .copied()
+            .max_by_key(|index| events[*index].revision())
+        else {
             continue;
         };
 
         // Some programs give all events the same UID. So among equally new versions, each title is
         // a separate event.
         let revision = events[newest].revision();
-        let tied = same
+        let tied = group
             .iter()
             .copied()
-            .filter(|at| events[*at].revision() == revision);
-        let taken: HashMap<String, usize> =
-            tied.map(|at| (events[at].entry.get("title"), at)).collect();
-        for at in same {
-            let later = taken
-                .get(&events[at].entry.get("title"))
+            .filter(|index| events[*index].revision() == revision);
+        let newest_by_title: HashMap<String, usize> = tied
+            .map(|index| (events[index].entry.get("title"), index))
+            .collect();
+        for index in group {
+            let later = newest_by_title
+                .get(&events[index].entry.get("title"))
                 .copied()
                 .unwrap_or(newest);
-            if later != at {
-                replaced_by.insert(at, events[later].entry.line());
+            if later != index {
+                replaced_by.insert(index, events[later].entry.line());
             }
         }
 
@@ -161,7 +158,7 @@ fn push_newest(mut events: Vec<Event>, entries: &mut Entries) -> Result<(), Impo
         } = &mut events[newest];
 
         // Two exports may name the same occurrence in different zones.
-        entry.given = (taken.len() == 1).then(|| match occurrence {
+        entry.given = (newest_by_title.len() == 1).then(|| match occurrence {
             Some(moment) => ("occurrence".to_owned(), format!("{uid} {moment}")),
             None => (
                 "uid".to_owned(),
@@ -170,19 +167,12 @@ fn push_newest(mut events: Vec<Event>, entries: &mut Entries) -> Result<(), Impo
         });
     }
 
-    for (
-        at,
-        Event {
-            mut entry,
-            has_own_zone,
-            ..
-        },
-    ) in events.into_iter().enumerate()
-    {
-        // Its moment depends on how well that zone is understood, so only its day and its title
-        // identify it.
-        entry.told_by = has_own_zone.then(|| entry.get("title"));
-        match replaced_by.remove(&at) {
+    for (index, event) in events.into_iter().enumerate() {
+        let mut entry = event.entry;
+        // The moment of such an event depends on how well its zone is understood, so only its day
+        // and its title identify it.
+        entry.told_by = event.has_own_zone.then(|| entry.get("title"));
+        match replaced_by.remove(&index) {
             Some(later_line) => entries.skip(entry.line(), Reason::OlderVersion { later_line }),
             None => entries.push(entry)?,
         }
@@ -221,12 +211,13 @@ fn unfolded(bytes: &[u8]) -> Vec<(u64, String)> {
         }
     }
 
-    let letters = |line| {
-        String::from_utf8(line).unwrap_or_else(|old| encoding.decode(old.as_bytes()).0.into_owned())
+    let to_text = |line| {
+        String::from_utf8(line)
+            .unwrap_or_else(|invalid| encoding.decode(invalid.as_bytes()).0.into_owned())
     };
     lines
         .into_iter()
-        .map(|(number, line)| (number, letters(line)))
+        .map(|(number, line)| (number, to_text(line)))
         .collect()
 }
 
@@ -282,7 +273,7 @@ impl<'l> Property<'l> {
             is_quoted ^= letter == '"';
             letter == ';' && !is_quoted
         });
-        let mut named = parameters.filter_map(|one| one.split_once('='));
+        let mut named = parameters.filter_map(|parameter| parameter.split_once('='));
         named
             .find(|(name, _)| name.eq_ignore_ascii_case("TZID"))
             .map(|(_, zone)| zone.trim_matches('"').trim())
@@ -297,15 +288,11 @@ impl<'l> Property<'l> {
 
         // Our own database also knows a name in other capitals.
         let name = self.zone()?;
-        crate::time_text::zone(
-            &name
-                .parse::<Tz>()
-                .ok()
-                .and_then(|zone| zone.name())
-                .unwrap_or(name.into()),
-        )
+        let standard_name = name.parse::<Tz>().ok().and_then(|zone| zone.name());
+        crate::time_text::zone(&standard_name.unwrap_or(name.into()))
     }
 
+    /// Its time as a moment, by a known zone or by one that the file defines.
     fn moment(&self, zones: &Zones) -> Option<Moment> {
         let value = self.value.trim();
         let time = value.trim_end_matches('Z').parse::<DateTime>().ok()?;
@@ -327,7 +314,7 @@ impl<'l> Property<'l> {
     }
 
     fn text(&self) -> String {
-        let plain = |part: &str| {
+        let unescape = |part: &str| {
             part.replace("\\n", "\n")
                 .replace("\\N", "\n")
                 .replace("\\,", ",")
@@ -335,7 +322,7 @@ impl<'l> Property<'l> {
         };
         self.value
             .split("\\\\")
-            .map(plain)
+            .map(unescape)
             .collect::<Vec<_>>()
             .join("\\")
     }

@@ -30,23 +30,23 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
     for (number, statement) in (0..).zip(&statements) {
         let account = statement.text("Acct/Id");
         let balances = statement.all(&["Bal"]);
-        let balance = |codes: &[&str]| {
+        let find_balance = |codes: &[&str]| {
             balances
                 .iter()
                 .copied()
                 .find(|balance| codes.contains(&balance.text("Tp")))
         };
-        let mut sum = balance(&["OPBD", "PRCD"]).and_then(amount);
+        let mut sum = find_balance(&["OPBD", "PRCD"]).and_then(amount);
 
-        for part in statement.all(&["Ntry"]) {
-            if !matches!(part.text("Sts"), "BOOK" | "") {
-                entries.skip(part.line(), Reason::Pending {});
+        for booking in statement.all(&["Ntry"]) {
+            if !matches!(booking.text("Sts"), "BOOK" | "") {
+                entries.skip(booking.line(), Reason::Pending {});
                 continue;
             }
 
-            sum = sum.and_then(|sum| sum.plus(amount(part)?));
-            let entry = payment(part, account, &mut entries);
-            let told = [
+            sum = sum.and_then(|sum| sum.plus(amount(booking)?));
+            let entry = payment(booking, account, &mut entries);
+            let key = [
                 "bank_reference",
                 "account",
                 "date",
@@ -54,18 +54,18 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
                 "counterparty",
             ]
             .map(|field| entry.get(field));
-
-            if is_reference(&told[0])
-                && overlaps.is_repeated(told.each_ref().map(String::as_str), number)
-            {
-                entries.skip(part.line(), Reason::SameRow {});
+            let key = key.each_ref().map(String::as_str);
+            let [reference, ..] = key;
+            if is_reference(reference) && overlaps.is_repeated(key, number) {
+                entries.skip(booking.line(), Reason::SameRow {});
             } else {
                 entries.push(entry)?;
             }
         }
 
-        if let Some(closing) =
-            balance(&["CLBD"]).filter(|closing| sum.is_some() && amount(*closing) != sum)
+        if let Some(closing) = find_balance(&["CLBD"])
+            && sum.is_some()
+            && amount(closing) != sum
         {
             entries.skip(closing.line(), Reason::BalancesUnrelated {});
         }
@@ -92,16 +92,17 @@ fn amount(part: Tree<'_>) -> Option<Decimal> {
     signed(part.text("Amt"), part.text("CdtDbtInd"))
 }
 
-fn signed(size: &str, direction: &str) -> Option<Decimal> {
+fn signed(magnitude: &str, direction: &str) -> Option<Decimal> {
     // Only the direction counts. A bank that also writes a minus does not mean the opposite.
-    let size = plain_number(size.trim_start_matches('-'))?;
+    let magnitude = plain_number(magnitude.trim_start_matches('-'))?;
     match direction {
-        "DBIT" => Some(size.negated()),
-        "CRDT" => Some(size),
+        "DBIT" => Some(magnitude.negated()),
+        "CRDT" => Some(magnitude),
         _ => None,
     }
 }
 
+/// Converts an `Ntry`. It reports the parts of a batch that are too many to become fields.
 fn payment(part: Tree<'_>, account: &str, entries: &mut Entries) -> Entry {
     let day = |path| part.text(path).get(..10).and_then(Date::parse);
     let codes = ["BkTxCd/Fmly/Cd", "BkTxCd/SubFmlyCd", "Purp/Cd"]
@@ -130,7 +131,7 @@ fn payment(part: Tree<'_>, account: &str, entries: &mut Entries) -> Entry {
         .text("reversal", if is_reversal { "yes" } else { "" });
 
     // A reversal names the parties of the payment that it undoes.
-    let other = |direction: &str| {
+    let other_party = |direction: &str| {
         if (direction == "DBIT") == is_reversal {
             "Dbtr"
         } else {
@@ -139,18 +140,18 @@ fn payment(part: Tree<'_>, account: &str, entries: &mut Entries) -> Entry {
     };
     let batch = part.all(&["TxDtls"]);
     if let [details] = batch[..] {
-        let other = other(direction);
+        let party = other_party(direction);
         entry
-            .text("counterparty", details.text(&format!("{other}/Nm")))
+            .text("counterparty", details.text(&format!("{party}/Nm")))
             .text(
                 "ultimate_counterparty",
-                details.text(&format!("Ultmt{other}/Nm")),
+                details.text(&format!("Ultmt{party}/Nm")),
             )
             .text(
                 "counterparty_account",
-                details.text(&format!("{other}Acct/Id")),
+                details.text(&format!("{party}Acct/Id")),
             )
-            .text("counterparty_bank", details.text(&format!("{other}Agt")))
+            .text("counterparty_bank", details.text(&format!("{party}Agt")))
             .text("reference", details.text("CdtrRefInf/Ref"))
             .text("end_to_end_id", details.text("EndToEndId"))
             .text("mandate", details.text("MndtId"))
@@ -165,30 +166,31 @@ fn payment(part: Tree<'_>, account: &str, entries: &mut Entries) -> Entry {
 
         // From version 3 on, a part has its own amount. Earlier versions list it among others, such
         // as the instructed amount.
-        let sizes = [
+        let amounts = [
             details.child("Amt"),
             details.first("AmtDtls/TxAmt/Amt"),
             details.first("AmtDtls/InstdAmt/Amt"),
         ];
-        let size = sizes
+        let own_amount = amounts
             .into_iter()
-            .find(|size| !size.own_text().is_empty())
+            .find(|own_amount| !own_amount.own_text().is_empty())
             .unwrap_or_default();
         let field = |name: &str| format!("split_{number}.{name}");
-        let other = other(direction);
+        let party = other_party(direction);
+        let own_currency = own_amount.attribute("Ccy");
+        let foreign_currency = if own_currency == currency {
+            ""
+        } else {
+            own_currency
+        };
 
         entry
-            .number(&field("amount"), signed(size.own_text(), direction))
-            .text(
-                &field("currency"),
-                Some(size.attribute("Ccy"))
-                    .filter(|own| *own != currency)
-                    .unwrap_or_default(),
-            )
-            .text(&field("counterparty"), details.text(&format!("{other}/Nm")))
+            .number(&field("amount"), signed(own_amount.own_text(), direction))
+            .text(&field("currency"), foreign_currency)
+            .text(&field("counterparty"), details.text(&format!("{party}/Nm")))
             .text(
                 &field("counterparty_account"),
-                details.text(&format!("{other}Acct/Id")),
+                details.text(&format!("{party}Acct/Id")),
             )
             .text(&field("description"), &remittance(*details))
             .text(&field("mandate"), details.text("MndtId"));

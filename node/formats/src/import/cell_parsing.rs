@@ -71,6 +71,7 @@ struct Beside {
     measure: Option<&'static str>,
 }
 
+/// What the digits of one cell show about the decimal separator.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Says {
     /// There is no point or comma.
@@ -121,6 +122,7 @@ impl Beside {
         Some(())
     }
 
+    /// Records a currency or a direction. Returns `None` for any other word, and for a second one.
     fn word(&mut self, word: &str) -> Option<()> {
         if let Some(found) = measure(word)
             && self.measure.is_none()
@@ -146,6 +148,7 @@ fn unwrapped(text: &str) -> &str {
         .unwrap_or(text.trim_matches('\''))
 }
 
+/// Splits a cell into its digits and its affixes. Returns `None` if it is not a number.
 fn shape(text: &str) -> Option<Shape<'_>> {
     let text = unwrapped(text);
     if text.len() > WRITTEN_MAX_BYTES {
@@ -159,34 +162,34 @@ fn shape(text: &str) -> Option<Shape<'_>> {
         .strip_suffix(['.', ','])
         .filter(|before| !before.ends_with(char::is_alphabetic));
     let body = &text[before.map_or(first, str::len)..end];
-    let fits = |letter: char| {
+    let is_number_char = |letter: char| {
         letter.is_ascii_digit() || matches!(letter, '.' | ',') || is_blank_or_apostrophe(letter)
     };
-    if text.len() - body.len() > BESIDE_MAX_BYTES || !body.chars().all(fits) {
+    if text.len() - body.len() > BESIDE_MAX_BYTES || !body.chars().all(is_number_char) {
         return None;
     }
 
-    let mut beside = Beside::default();
-    beside.read(&text[..end - body.len()])?;
+    let mut affixes = Beside::default();
+    affixes.read(&text[..end - body.len()])?;
     // `C12` is a seat number, not a credit.
-    if beside.way.is_some() && !body.contains(['.', ',']) {
+    if affixes.way.is_some() && !body.contains(['.', ',']) {
         return None;
     }
 
     // Some countries write zero cents as a dash.
-    let behind = &text[end..];
-    beside.read(
+    let suffix = &text[end..];
+    affixes.read(
         [".-", ".–", ".—", ",-", ",–"]
             .iter()
-            .find_map(|dash| behind.strip_prefix(dash))
-            .unwrap_or(behind),
+            .find_map(|dash| suffix.strip_prefix(dash))
+            .unwrap_or(suffix),
     )?;
-    if beside.signs > 1 || beside.opened != beside.closed {
+    if affixes.signs > 1 || affixes.opened != affixes.closed {
         return None;
     }
 
     let count = |mark: char| body.matches(mark).count();
-    let says = match (count('.'), count(',')) {
+    let separator = match (count('.'), count(',')) {
         (0, 0) => Says::Whole,
         (1, 0) => one_mark(body, '.'),
         (0, 1) => one_mark(body, ','),
@@ -195,18 +198,22 @@ fn shape(text: &str) -> Option<Shape<'_>> {
         _ if body.rfind('.') > body.rfind(',') => Says::Point('.'),
         _ => Says::Point(','),
     };
-    Some(Shape { body, says, beside })
+    Some(Shape {
+        body,
+        says: separator,
+        beside: affixes,
+    })
 }
 
 /// Classifies a single point or comma. It may separate thousands only if three digits follow and
 /// one to three precede it, without a leading 0.
 fn one_mark(body: &str, mark: char) -> Says {
-    let (before, behind) = body.split_once(mark).expect("the mark was counted");
-    let thousands = behind.len() == 3
+    let (before, after) = body.split_once(mark).expect("the mark was counted");
+    let may_separate_thousands = after.len() == 3
         && (1..=3).contains(&before.len())
         && !before.starts_with('0')
         && before.bytes().all(|byte| byte.is_ascii_digit());
-    if thousands {
+    if may_separate_thousands {
         Says::Either(mark)
     } else {
         Says::Point(mark)
@@ -217,12 +224,12 @@ fn one_mark(body: &str, mark: char) -> Says {
 fn size(body: &str, point: char) -> Option<Decimal> {
     let (whole, fraction) = body.rsplit_once(point).unwrap_or((body, ""));
     let groups = whole.split(|letter| letter == other(point) || is_blank_or_apostrophe(letter));
-    let digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
+    let all_digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
     let mut middle = groups.clone();
-    let grouped = match (middle.next(), middle.next_back()) {
+    let is_well_grouped = match (middle.next(), middle.next_back()) {
         // India groups by two, except for the last three digits.
         (Some(first), Some(last)) => {
-            let are_of = |digits: usize| middle.clone().all(|group| group.len() == digits);
+            let are_of = |length: usize| middle.clone().all(|group| group.len() == length);
             let is_indian = point == '.'
                 && first.len() < 3
                 && are_of(2)
@@ -232,24 +239,23 @@ fn size(body: &str, point: char) -> Option<Decimal> {
         _ => true,
     };
 
-    if !grouped || !groups.clone().all(digits) || !digits(fraction) {
+    if !is_well_grouped || !groups.clone().all(all_digits) || !all_digits(fraction) {
         return None;
     }
 
     let fraction = fraction.trim_end_matches('0');
-    let mut all = whole
+    let mut digits = whole
         .bytes()
         .filter(u8::is_ascii_digit)
         .chain(fraction.bytes());
-    let coefficient = all.try_fold(0_i128, |sum, digit| {
+    let coefficient = digits.try_fold(0_i128, |sum, digit| {
         sum.checked_mul(10)?.checked_add((digit - b'0').into())
     })?;
-    Some(Decimal::new(
-        coefficient,
-        u8::try_from(fraction.len())
-            .ok()
-            .filter(|scale| *scale <= Decimal::SCALE_MAX)?,
-    ))
+    let scale = u8::try_from(fraction.len()).ok()?;
+    if scale > Decimal::SCALE_MAX {
+        return None;
+    }
+    Some(Decimal::new(coefficient, scale))
 }
 
 fn other(point: char) -> char {
@@ -267,24 +273,33 @@ impl Numbers {
 
     /// The decimal separator, if the cells have shown one and no other.
     pub(super) fn point(self) -> Option<char> {
-        (self.dot != self.comma).then_some(if self.dot { '.' } else { ',' })
+        match (self.dot, self.comma) {
+            (true, false) => Some('.'),
+            (false, true) => Some(','),
+            _ => None,
+        }
     }
 
-    /// Takes a cell into account, and says whether it is a number.
+    /// Learns the decimal separator from a cell. Returns whether the cell is a number.
     pub(super) fn observe(&mut self, text: &str) -> bool {
-        let Some(Shape { body, says, .. }) = shape(text) else {
+        let Some(Shape {
+            body,
+            says: separator,
+            ..
+        }) = shape(text)
+        else {
             return false;
         };
 
-        let point = match says {
+        let point = match separator {
             Says::Whole => '.',
             Says::Either(_) => return true,
             Says::Point(point) => point,
         };
-        let reads = size(body, point).is_some();
-        self.dot |= reads && says == Says::Point('.');
-        self.comma |= reads && says == Says::Point(',');
-        reads
+        let is_number = size(body, point).is_some();
+        self.dot |= is_number && separator == Says::Point('.');
+        self.comma |= is_number && separator == Says::Point(',');
+        is_number
     }
 
     /// This column's format, or the file's if the column has no evidence.
@@ -374,8 +389,8 @@ fn three(text: &str) -> Option<(char, [&str; 3])> {
     (is_time || is_end).then_some((mark, [first, second, third]))
 }
 
-fn are_digits(text: &str, counts: &[usize]) -> bool {
-    counts.contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_digit())
+fn are_digits(text: &str, lengths: &[usize]) -> bool {
+    lengths.contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
 /// Parses day, month and year from `05 MAR 2021`, `May 23, 2023` or `1er août 2024`.
@@ -388,20 +403,20 @@ fn named(text: &str) -> Option<(&str, u8, &str)> {
     let separates = |letter: char| {
         letter.is_whitespace() || matches!(letter, '.' | ',' | '-' | '/' | '\'' | '’' | 'º')
     };
-    let mut month_named = None;
+    let mut named_month = None;
     let mut numbers = [""; 2];
     let mut rest = text.trim_matches(separates);
     while let Some(letter) = rest.chars().next() {
         let is_digit = letter.is_ascii_digit();
         let ends = |letter: char| letter.is_ascii_digit() != is_digit || separates(letter);
-        let (word, behind) = rest.split_at(rest.find(ends).unwrap_or(rest.len()));
-        rest = behind.trim_start_matches(separates);
+        let (word, after) = rest.split_at(rest.find(ends).unwrap_or(rest.len()));
+        rest = after.trim_start_matches(separates);
         if is_digit {
             *numbers.iter_mut().find(|number| number.is_empty())? = word;
         } else if let Some(month) = month(word)
-            && month_named.is_none()
+            && named_month.is_none()
         {
-            month_named = Some(month);
+            named_month = Some(month);
         } else if !is_filler(word) {
             return None;
         }
@@ -412,7 +427,7 @@ fn named(text: &str) -> Option<(&str, u8, &str)> {
         return None;
     }
 
-    let month = month_named?;
+    let month = named_month?;
     Some(if first.len() == 4 {
         (second, month, first)
     } else {
@@ -420,6 +435,7 @@ fn named(text: &str) -> Option<(&str, u8, &str)> {
     })
 }
 
+/// Builds a date from its digits. A year of two digits needs a `century`.
 fn date(year: &str, month: &str, day: &str, century: Option<u8>) -> Option<Date> {
     let year = match (year.len(), century) {
         (4, _) => year.parse().ok()?,
@@ -434,15 +450,21 @@ fn is_over_12(number: &str) -> bool {
 }
 
 impl Days {
-    /// The format with a known order.
-    pub(super) const fn in_order(day_first: bool) -> Self {
-        Self {
-            day_first,
-            month_first: !day_first,
-            year_first: false,
-            is_said: true,
-        }
-    }
+    /// The format in which `03/04/26` is in April.
+    pub(super) const DAY_FIRST: Self = Self {
+        day_first: true,
+        month_first: false,
+        year_first: false,
+        is_said: true,
+    };
+
+    /// The format in which `03/04/26` is in March.
+    pub(super) const MONTH_FIRST: Self = Self {
+        day_first: false,
+        month_first: true,
+        year_first: false,
+        is_said: true,
+    };
 
     /// The format in which `26-03-14` is in 2026.
     pub(super) const fn year_first() -> Self {
@@ -454,7 +476,7 @@ impl Days {
         }
     }
 
-    /// Takes a cell into account.
+    /// Learns the order of day and month from a cell.
     pub(super) fn observe(&mut self, text: &str) {
         let Some((mark, [first, second, _])) = three(unwrapped(text)) else {
             return;
@@ -483,11 +505,11 @@ impl Days {
 
     /// Uses the user's answer only if the cells prove nothing, since the answer may have been about
     /// another file.
-    pub(super) fn or_said(self, said: Option<Self>) -> Self {
-        match said {
-            Some(said) if said.year_first || self.day_first == self.month_first => said,
+    pub(super) fn or_said(self, answer: Option<Self>) -> Self {
+        match answer {
+            Some(answer) if answer.year_first || self.day_first == self.month_first => answer,
             _ => Self {
-                is_said: said.is_some(),
+                is_said: answer.is_some(),
                 ..self
             },
         }
@@ -495,11 +517,7 @@ impl Days {
 
     /// Whether this date is still ambiguous.
     pub(super) fn is_unclear(self, text: &str) -> bool {
-        let orders = [
-            Self::in_order(true),
-            Self::in_order(false),
-            Self::year_first(),
-        ];
+        let orders = [Self::DAY_FIRST, Self::MONTH_FIRST, Self::year_first()];
         let orders = &orders[..if are_digits(text, &[6]) { 3 } else { 2 }];
         self.date(text, Some(20)).is_none()
             && orders
@@ -525,10 +543,14 @@ impl Days {
             return Some(day);
         }
 
-        let is_compact = are_digits(text, &[8]) && matches!(&text[4..6], "19" | "20")
-            || self.is_said && are_digits(text, &[6]);
-        let compact = is_compact.then(|| ('/', [&text[..2], &text[2..4], &text[4..]]));
-        let Some((mark, [first, second, third])) = compact.or_else(|| three(text)) else {
+        let ends_with_year = are_digits(text, &[8]) && matches!(&text[4..6], "19" | "20");
+        let is_compact = ends_with_year || (self.is_said && are_digits(text, &[6]));
+        let parts = if is_compact {
+            Some(('/', [&text[..2], &text[2..4], &text[4..]]))
+        } else {
+            three(text)
+        };
+        let Some((mark, [first, second, third])) = parts else {
             let (day, month, year) = named(text)?;
             return date(year, &month.to_string(), day, century);
         };
@@ -539,12 +561,9 @@ impl Days {
             return date(first, second, third, century);
         }
 
+        let are_equal = first.trim_start_matches('0') == second.trim_start_matches('0');
         let day_first = match (self.day_first, self.month_first) {
-            _ if is_over_12(first)
-                || first.trim_start_matches('0') == second.trim_start_matches('0') =>
-            {
-                true
-            }
+            _ if is_over_12(first) || are_equal => true,
             _ if is_over_12(second) => false,
             // Points mean that the day is first, unless other cells prove the opposite. The user's
             // answer may be about slashes.
@@ -571,9 +590,9 @@ pub(super) fn is_day(text: &str) -> bool {
     {
         return false;
     }
-    [true, false]
+    [Days::DAY_FIRST, Days::MONTH_FIRST]
         .iter()
-        .any(|day_first| Days::in_order(*day_first).date(text, Some(20)).is_some())
+        .any(|order| order.date(text, Some(20)).is_some())
 }
 
 /// Whether these are digits that may be a day, but are as likely a number: `260314`,
@@ -588,7 +607,7 @@ pub(super) fn is_compact_day(text: &str) -> bool {
 pub(super) fn may_begin_with_year<'c>(cells: impl Iterator<Item = &'c str>) -> bool {
     let mut firsts = BTreeSet::new();
     let mut lasts = BTreeSet::new();
-    let mut is_later = true;
+    let mut first_exceeds_last = true;
     for cell in cells {
         let compact = are_digits(cell, &[6]).then(|| ('-', [&cell[..2], &cell[2..4], &cell[4..]]));
         let Some((mark, [first, _, last])) = compact.or_else(|| three(cell)) else {
@@ -603,11 +622,11 @@ pub(super) fn may_begin_with_year<'c>(cells: impl Iterator<Item = &'c str>) -> b
             return false;
         }
 
-        is_later &= mark == '-' && first > last;
+        first_exceeds_last &= mark == '-' && first > last;
         firsts.insert(first);
         lasts.insert(last);
     }
-    lasts.len() > firsts.len() || firsts.len() == 1 && is_later
+    lasts.len() > firsts.len() || firsts.len() == 1 && first_exceeds_last
 }
 
 /// The day with which a cell begins, by a pattern of `strptime`.
@@ -638,11 +657,8 @@ pub(super) fn counted_day(text: &str) -> Option<Date> {
         millis @ 946_684_800_000..2_840_140_800_000 => millis / 1_000,
         _ => return None,
     };
-    Date::parse(
-        Moment::from_micros(seconds * 1_000_000)?
-            .to_string()
-            .get(..10)?,
-    )
+    let moment = Moment::from_micros(seconds * 1_000_000)?;
+    Date::parse(moment.to_string().get(..10)?)
 }
 
 /// Strips the time from a text such as `2024-03-05 12:30`, and returns whether it had one.
@@ -653,12 +669,9 @@ pub(super) fn without_hour(text: &str) -> (&str, bool) {
     };
 
     let day = text[..colon].trim_end_matches(|letter: char| letter.is_ascii_digit());
-    (
-        day.trim_end_matches(|letter: char| {
-            letter == 'T' || letter == ',' || letter.is_whitespace()
-        }),
-        true,
-    )
+    let day =
+        day.trim_end_matches(|letter: char| matches!(letter, 'T' | ',') || letter.is_whitespace());
+    (day, true)
 }
 
 /// Parses a time with a zone, in RFC 3339 or as `2018-02-25 12:34:56 +0000` or
@@ -704,10 +717,10 @@ pub(super) fn plain_number(text: &str) -> Option<Decimal> {
         return None;
     }
 
-    let size = Decimal::parse(&format!("0{whole}.{fraction}0"))?;
+    let magnitude = Decimal::parse(&format!("0{whole}.{fraction}0"))?;
     Some(if text.starts_with('-') {
-        size.negated()
+        magnitude.negated()
     } else {
-        size
+        magnitude
     })
 }

@@ -57,10 +57,10 @@ pub fn read(bytes: impl AsRef<[u8]>, hints: Hints<'_>) -> Result<Encoded, Import
     );
     let outcome = stream.and_then(|stream| receive(stream, size_bytes));
 
-    outcome.unwrap_or_else(|why| {
+    outcome.unwrap_or_else(|cause| {
         Err(ImportError::Stopped {
             file: hints.name.to_owned(),
-            why,
+            why: cause,
         })
     })
 }
@@ -120,16 +120,20 @@ fn work(parent: &Parent) -> io::Result<()> {
     send(outcome, &mut |frame| parent.send(frame))
 }
 
-/// Turns an outcome into frames.
+/// Encodes a reader's outcome as frames, and passes each to `send_frame`.
 pub fn send(
     outcome: Result<Encoded, ImportError>,
-    frame: &mut dyn FnMut(&[u8]) -> io::Result<()>,
+    send_frame: &mut dyn FnMut(&[u8]) -> io::Result<()>,
 ) -> io::Result<()> {
-    frame(&serde_json::to_vec(&outcome)?)?;
-    outcome.map_or(Ok(()), |read| read.records.frames(frame))
+    send_frame(&serde_json::to_vec(&outcome)?)?;
+    outcome.map_or(Ok(()), |read| read.records.frames(send_frame))
 }
 
-/// Reads and validates a child's result for a file of this size.
+/// Reads and validates a child's result for a file of `file_bytes` bytes. The inner result is the
+/// reader's own.
+///
+/// # Errors
+/// [`Stopped`] if the child's output is malformed or exceeds the file's budget.
 pub fn receive(
     mut stream: Stream<impl Read + Seek>,
     file_bytes: usize,
@@ -141,6 +145,7 @@ pub fn receive(
         Err(ImportError::Stopped { .. }) => return Err(Stopped::Output),
         Err(error) => return stream.end().map(|()| Err(error)),
     };
+
     let mut budget = Budget::of(file_bytes);
     imported.records = Records::with_words(&stream.bytes(WORDS_MAX * (1 + WORD_MAX_BYTES))?)?;
     while let Some(record) = stream.frame(RECORD_MAX_BYTES)? {
@@ -148,12 +153,12 @@ pub fn receive(
     }
 
     // The shape is written to a file of the home.
-    let is_sound = !imported.records.is_empty()
+    let is_valid = !imported.records.is_empty()
         && imported
             .shape
             .iter()
             .all(|shape| shape.len() <= LABEL_MAX_BYTES);
-    if is_sound {
+    if is_valid {
         Ok(Ok(imported))
     } else {
         Err(Stopped::Crashed)

@@ -8,7 +8,9 @@
 //! not imported. The error describes the guess ([`understood::Understood`]), and a
 //! [`map::TableMap`] is the person's answer.
 //!
-//! The text is read twice: first to classify the columns, then to convert the rows.
+//! The text is read twice: first to classify the columns, then to convert the rows. `table` holds
+//! the state of one table. `roles`, `readings`, `skipping`, `signs` and `preview` are the steps
+//! that work on it, and the other modules don't know it.
 
 mod aside;
 mod balance;
@@ -21,6 +23,7 @@ pub(crate) mod map;
 pub(crate) mod memory;
 pub(crate) mod meter;
 mod money;
+mod readings;
 mod roles;
 mod rows;
 mod signs;
@@ -31,13 +34,14 @@ use allod_protocol::model::{path::Kind, schema::Schema};
 use csv::StringRecord;
 
 use self::{
-    columns::Columns,
+    columns::{Columns, is_money},
     drafts::RowDrafts,
     entries::Entries,
-    header::{Head, Known, is_money, is_value, most_common},
+    header::{Head, Known, is_value, most_common},
     identity::take_settled,
     map::{TableMap, Topic, plain_title},
     memory::shape,
+    meter::Readings,
     money::Amounts,
     rows::{Row, Rows, SEPARATORS, filled, with_plain_line_ends},
     table::{Above, Table},
@@ -98,10 +102,8 @@ pub(super) fn titled_rows(
     entries: &mut Entries,
 ) -> (Vec<String>, Vec<(u64, StringRecord)>) {
     let mut rows = sound_rows(bytes, ',', entries).into_iter();
-    let titles: Vec<_> = rows
-        .next()
-        .unwrap_or_default()
-        .1
+    let (_, header) = rows.next().unwrap_or_default();
+    let titles: Vec<_> = header
         .iter()
         .take(COLUMNS_MAX)
         .map(super::field_name)
@@ -121,114 +123,76 @@ pub(super) fn titled_rows(
     (titles, rows)
 }
 
-/// Reads a table.
+/// Reads a table into records.
+///
+/// # Errors
+/// [`ImportError::Unsure`] if anything had to be guessed. Other errors if the table has no header
+/// or kind, lacks a column that the map names, or exceeds a limit.
 pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportError> {
     let (text, encoding) = decode(bytes);
     let text = with_plain_line_ends(&text);
-    let (separators, text, first_line) = match named_separator(&text) {
+    let (mut separators, text, first_line) = match named_separator(&text) {
         Some((separator, rest)) => (vec![separator], rest, 2),
         None => (SEPARATORS.to_vec(), &*text, 1),
     };
-    let separators = hints
-        .map
-        .and_then(|map| map.separator)
-        .map_or(separators, |separator| vec![separator]);
-    let said_kind = hints.kind.cloned().or_else(|| hints.map?.kind.clone());
-    let by_titles = said_kind
+    if let Some(separator) = hints.map.and_then(|map| map.separator) {
+        separators = vec![separator];
+    }
+
+    let requested_kind = hints.kind.cloned().or_else(|| hints.map?.kind.clone());
+    let likely_kind = requested_kind
         .clone()
         .or_else(|| header::kind(text, &separators));
     let Head {
         separator,
         at,
         mut map,
-    } = header::find(text, first_line, &separators, by_titles.as_ref(), hints)?;
-    let rows = || Rows::new(text, separator).starting_on(first_line);
+    } = header::find(text, first_line, &separators, likely_kind.as_ref(), hints)?;
+    let source = Source {
+        text,
+        separator,
+        first_line,
+        header_index: at,
+    };
+    let has_header = at.is_some();
+
     let mut collected = Collected::of(bytes);
     let notes = Notes {
         encoding: encoding.name(),
         separator: Some(separator),
         ..Notes::default()
     };
-    let Some(first) = rows().next() else {
+    let Some(first_row) = source.rows().next() else {
         return Ok(collected.finish(Format::Csv, notes));
     };
 
-    let mut above = Above::default();
-    for row in rows().take(at.unwrap_or_default()) {
-        above.read(&row.cells);
-        collected.skip(row.place(), Reason::AboveHeader {});
-    }
-    let titles = at
-        .and_then(|at| rows().nth(at))
-        .map(|row| row.cells)
-        .unwrap_or_default();
-    let begin = at.map_or(0, |at| at + 1);
-    let widths: Vec<_> = rows()
-        .skip(begin)
-        .take(HEADER_SEARCH_LINES)
-        .map(|row| filled(&row.cells))
-        .collect();
-    // A single row that is too wide has a separator in a text. If most rows are, the last columns
-    // have no title.
-    let wider = widths.iter().filter(|width| **width > titles.len()).count() * 2 > widths.len();
-    let width = if wider {
-        most_common(&widths).max(titles.len())
-    } else {
-        titles.len()
-    };
-    let named = filled(&titles).max(if wider { width } else { 0 });
-    if named > COLUMNS_MAX {
-        return Err(ImportError::TooManyColumns { columns: named });
-    }
-    let mut columns = Columns::new(&titles, width.min(COLUMNS_MAX));
-    let known = Known::of(by_titles.as_ref());
-    let mut count = 0;
-    let mut sample = Vec::new();
-    for row in rows().skip(begin) {
-        if at.is_some() && known.is_header(&row.cells) && !row.cells.iter().eq(&titles) {
-            let last_line = first_line - 1 + text.lines().count() as u64;
-            collected.skip(row.place(), Reason::OtherTable { last_line });
-            break;
-        }
-
-        count += 1;
-        let says_something = filled(&row.cells) > 0 && !row.cells.iter().eq(&titles);
-        if row.open_quote.is_none() && says_something {
-            columns.observe(&row.cells);
-            if sample.len() < SAMPLE_ROWS {
-                sample.push(row.cells);
-            }
-        }
-    }
-    columns.drop_empty();
-    let layout = match at {
-        Some(_) => shape(&titles.iter().map(plain_title).collect::<Vec<_>>()),
-        None => columns.layout(separator, &sample),
-    };
-    if at.is_none() && map.is_none() {
-        let is_wanted = |map: &&TableMap| hints.kind.is_none() || map.kind.as_ref() == hints.kind;
-        let earlier = hints
-            .maps
-            .and_then(|maps| maps.of(&layout))
-            .filter(is_wanted);
-        map = earlier
-            .filter(|map| !is_disproved(map, &columns, &sample))
-            .cloned();
+    // The first pass classifies the columns.
+    let preamble = source.read_preamble(&mut collected);
+    let ColumnSurvey {
+        columns,
+        sample,
+        layout,
+        row_count,
+    } = source.survey(likely_kind.as_ref(), &mut collected)?;
+    if !has_header && map.is_none() {
+        map = find_remembered_map(hints, &layout, &columns, &sample);
     }
     let is_remembered = map.is_some() && hints.map.is_none();
-    let (kind, is_guessed) = kind_of(said_kind, by_titles, map.as_ref(), &columns)?;
-    if at.is_none() && map.is_none() && !Schema::of(&kind).is_some_and(is_money) {
-        return Err(no_header(&first));
+    let (kind, is_guessed) = kind_of(requested_kind, likely_kind, map.as_ref(), &columns)?;
+    if !has_header && map.is_none() && !Schema::of(&kind).is_some_and(is_money) {
+        return Err(no_header(&first_row));
     }
+
     let may_be_payments = columns.may_be_payments(None);
     let mut table = Table::new(
         columns,
         sample,
         &kind,
         map.unwrap_or_default(),
-        above,
+        preamble,
         *hints,
     )?;
+    table.assign_columns()?;
     table.is_remembered = is_remembered;
     if is_guessed {
         table
@@ -236,92 +200,34 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
             .extend([Topic::Kind, Topic::Date, Topic::Counterparty, Topic::Amount]);
     }
 
-    let mut readings = table.read_meter(rows().skip(begin).take(count).take(RECORDS_MAX + 1));
-    for index in table.meter.iter().flat_map(|meter| &meter.uncounted) {
-        let line = at
-            .and_then(|at| rows().nth(at))
-            .map_or(first_line, |row| row.line);
-        collected.skip(
-            Position::Line(line),
-            Reason::ColumnNotCounted {
-                column: table.columns.0[*index].title.clone(),
-            },
-        );
-    }
-    let mut drafts = RowDrafts::default();
-    let mut is_first = at.is_some();
-    let usual = most_common(
-        &table
-            .sample
-            .iter()
-            .map(StringRecord::len)
-            .collect::<Vec<_>>(),
-    );
-    let may_have_balances = at.is_none() && table.money.is_some();
-    for (place, row) in rows().skip(begin).take(count).enumerate() {
-        if row.open_quote.is_none() && filled(&row.cells) == 0 {
-            continue;
-        }
-
-        let is_short_end =
-            may_have_balances && (place == 0 || place + 1 == count) && row.cells.len() + 2 <= usual;
-        let day = table.when.and_then(|column| table.day(&row.cells, column));
-        let aside = row
-            .open_quote
-            .clone()
-            .or_else(|| table.aside(&row.cells, day.as_deref(), is_first));
-        let of_row = readings
-            .as_mut()
-            .map(|all| all.remove(&row.line).unwrap_or(Ok(Vec::new())));
-
-        match (
-            aside.or(is_short_end.then_some(Reason::ShortEnd {})),
-            of_row,
-        ) {
-            (Some(reason), _) | (None, Some(Err(reason))) => collected.skip(row.place(), reason),
-            (None, None) => table.draft(&row, day.as_deref(), None, &mut drafts, &mut collected),
-            (None, Some(Ok(all))) => {
-                all.iter().for_each(|one| {
-                    table.draft(&row, day.as_deref(), Some(one), &mut drafts, &mut collected)
-                });
-            }
-        }
-
-        is_first = false;
-        if drafts.len() > RECORDS_MAX || readings.is_some() && place == RECORDS_MAX {
-            return Err(ImportError::TooManyRecords);
-        }
-    }
+    // The second pass converts the rows.
+    let readings = table.read_meter(source.body().take(row_count).take(RECORDS_MAX + 1));
+    let has_readings = readings.is_some();
+    source.report_uncounted_columns(&table, &mut collected);
+    let mut drafts = source.draft_rows(&table, row_count, readings, &mut collected)?;
     let shape = table.settle_amounts(&mut drafts, &layout, &mut collected);
     if table.is_money() {
         doubt_unread(&mut table, &drafts, &collected, may_be_payments);
     }
-    let understood = table.understood(&drafts);
-    if !understood.unsure.is_empty() {
-        return Err(ImportError::Unsure(Box::new(understood)));
+
+    let preview = table.understood(&drafts);
+    if !preview.unsure.is_empty() {
+        return Err(ImportError::Unsure(Box::new(preview)));
     }
+
     take_settled(&kind, drafts, &mut collected)?;
-    for (line, _) in (first_line..)
-        .zip(text.lines())
-        .filter(|(_, line)| line.contains(BROKEN))
-    {
-        collected.skip(Position::Line(line), Reason::BrokenLetter {});
-    }
+    source.report_undecodable_lines(&mut collected);
     collected
         .skipped
         .sort_by_key(|skipped| match skipped.place {
             Position::Line(line) => line,
             _ => u64::MAX,
         });
-    let has_map = is_remembered || hints.map.is_some();
-    let understood = if table.is_money() || readings.is_some() || has_map {
-        Some(understood)
-    } else {
-        None
-    };
+
+    let shows_preview = table.is_money() || has_readings || is_remembered || hints.map.is_some();
     let notes = Notes {
         columns: table.into_names(),
-        table: understood,
+        table: shows_preview.then_some(preview),
         ..notes
     };
     Ok(Encoded {
@@ -330,23 +236,224 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
     })
 }
 
+/// The text of a table whose separator and header are known.
+struct Source<'t> {
+    text: &'t str,
+    separator: char,
+    /// The line of the file on which `text` begins.
+    first_line: u64,
+    /// The index of the header among the rows, if there is one.
+    header_index: Option<usize>,
+}
+
+/// What the first pass over a table finds.
+struct ColumnSurvey {
+    columns: Columns,
+    /// The first rows below the header.
+    sample: Vec<StringRecord>,
+    /// The key under which a map for such tables is remembered.
+    layout: String,
+    /// The number of rows below the header, up to the header of another table.
+    row_count: usize,
+}
+
+impl<'t> Source<'t> {
+    fn rows(&self) -> Rows<'t> {
+        Rows::new(self.text, self.separator).starting_on(self.first_line)
+    }
+
+    fn header(&self) -> Option<Row> {
+        self.rows().nth(self.header_index?)
+    }
+
+    /// The rows below the header.
+    fn body(&self) -> impl Iterator<Item = Row> {
+        self.rows()
+            .skip(self.header_index.map_or(0, |index| index + 1))
+    }
+
+    /// Reads the lines above the header, and reports them as skipped.
+    fn read_preamble(&self, collected: &mut Collected) -> Above {
+        let mut preamble = Above::default();
+        for row in self.rows().take(self.header_index.unwrap_or_default()) {
+            preamble.read(&row.cells);
+            collected.skip(row.place(), Reason::AboveHeader {});
+        }
+        preamble
+    }
+
+    /// Returns the number of columns. Fails if more than [`COLUMNS_MAX`] are in use.
+    fn count_columns(&self, titles: &StringRecord) -> Result<usize, ImportError> {
+        let widths: Vec<_> = self
+            .body()
+            .take(HEADER_SEARCH_LINES)
+            .map(|row| filled(&row.cells))
+            .collect();
+
+        // A single row that is too wide has a separator in a text. If most rows are, the last
+        // columns have no title.
+        let too_wide = widths.iter().filter(|width| **width > titles.len()).count();
+        let (width, used) = if too_wide * 2 > widths.len() {
+            let width = most_common(&widths).max(titles.len());
+            (width, width)
+        } else {
+            (titles.len(), filled(titles))
+        };
+
+        if used > COLUMNS_MAX {
+            return Err(ImportError::TooManyColumns { columns: used });
+        }
+        Ok(width.min(COLUMNS_MAX))
+    }
+
+    /// Gathers statistics about each column. It stops at the header of a second table.
+    fn survey(
+        &self,
+        kind: Option<&Kind>,
+        collected: &mut Collected,
+    ) -> Result<ColumnSurvey, ImportError> {
+        let has_header = self.header_index.is_some();
+        let titles = self.header().map(|row| row.cells).unwrap_or_default();
+        let known_titles = Known::of(kind);
+        let mut columns = Columns::new(&titles, self.count_columns(&titles)?);
+        let mut sample = Vec::new();
+        let mut row_count = 0;
+
+        for row in self.body() {
+            let repeats_header = row.cells.iter().eq(&titles);
+            if has_header && known_titles.is_header(&row.cells) && !repeats_header {
+                let last_line = self.first_line - 1 + self.text.lines().count() as u64;
+                collected.skip(row.place(), Reason::OtherTable { last_line });
+                break;
+            }
+
+            row_count += 1;
+            if row.open_quote.is_none() && filled(&row.cells) > 0 && !repeats_header {
+                columns.observe(&row.cells);
+                if sample.len() < SAMPLE_ROWS {
+                    sample.push(row.cells);
+                }
+            }
+        }
+        columns.drop_empty();
+
+        let layout = if has_header {
+            shape(&titles.iter().map(plain_title).collect::<Vec<_>>())
+        } else {
+            columns.layout(self.separator, &sample)
+        };
+        Ok(ColumnSurvey {
+            columns,
+            sample,
+            layout,
+            row_count,
+        })
+    }
+
+    /// Reports the columns of a meter's table that may hold readings, but are not imported as such.
+    fn report_uncounted_columns(&self, table: &Table<'_>, collected: &mut Collected) {
+        let Some(meter) = &table.meter else { return };
+        for index in &meter.uncounted {
+            let line = self.header().map_or(self.first_line, |row| row.line);
+            let column = table.columns[*index].title.clone();
+            collected.skip(Position::Line(line), Reason::ColumnNotCounted { column });
+        }
+    }
+
+    /// Converts the first `row_count` rows of the body to drafts, and reports those that are not
+    /// records. A meter's row gives one draft for each of its `readings`.
+    fn draft_rows(
+        &self,
+        table: &Table<'_>,
+        row_count: usize,
+        mut readings: Option<Readings>,
+        collected: &mut Collected,
+    ) -> Result<RowDrafts, ImportError> {
+        let widths: Vec<_> = table.sample.iter().map(StringRecord::len).collect();
+        let usual_width = most_common(&widths);
+        // A statement without titles may begin and end with a short line that gives its balance.
+        let may_have_balances = self.header_index.is_none() && table.money.is_some();
+        let mut follows_header = self.header_index.is_some();
+        let mut drafts = RowDrafts::default();
+
+        for (index, row) in self.body().take(row_count).enumerate() {
+            if row.open_quote.is_none() && filled(&row.cells) == 0 {
+                continue;
+            }
+
+            let day = table.when.and_then(|column| table.day(&row.cells, column));
+            let day = day.as_deref();
+            let is_at_either_end = index == 0 || index + 1 == row_count;
+            let is_balance_line =
+                may_have_balances && is_at_either_end && row.cells.len() + 2 <= usual_width;
+            let skip_reason = row
+                .open_quote
+                .clone()
+                .or_else(|| table.aside(&row.cells, day, follows_header))
+                .or(is_balance_line.then_some(Reason::ShortEnd {}));
+            let row_readings = readings
+                .as_mut()
+                .map(|by_line| by_line.remove(&row.line).unwrap_or(Ok(Vec::new())));
+
+            match (skip_reason, row_readings) {
+                (Some(reason), _) | (None, Some(Err(reason))) => {
+                    collected.skip(row.place(), reason)
+                }
+                (None, None) => table.draft(&row, day, None, &mut drafts, collected),
+                (None, Some(Ok(row_readings))) => {
+                    for reading in &row_readings {
+                        table.draft(&row, day, Some(reading), &mut drafts, collected);
+                    }
+                }
+            }
+
+            follows_header = false;
+            if drafts.len() > RECORDS_MAX || (readings.is_some() && index == RECORDS_MAX) {
+                return Err(ImportError::TooManyRecords);
+            }
+        }
+        Ok(drafts)
+    }
+
+    fn report_undecodable_lines(&self, collected: &mut Collected) {
+        for (number, line) in (self.first_line..).zip(self.text.lines()) {
+            if line.contains(BROKEN) {
+                collected.skip(Position::Line(number), Reason::BrokenLetter {});
+            }
+        }
+    }
+}
+
+/// Finds the map of an earlier table without titles that had this layout, unless it is for another
+/// kind or the rows contradict it.
+fn find_remembered_map(
+    hints: &Hints<'_>,
+    layout: &str,
+    columns: &Columns,
+    sample: &[StringRecord],
+) -> Option<TableMap> {
+    let map = hints.maps?.of(layout)?;
+    let is_for_kind = hints.kind.is_none() || map.kind.as_ref() == hints.kind;
+    (is_for_kind && !is_disproved(map, columns, sample)).then(|| map.clone())
+}
+
 /// The kind of the rows, and whether it is a guess. A table with days and numbers may be payments,
 /// whatever its titles.
 fn kind_of(
-    said: Option<Kind>,
+    requested: Option<Kind>,
     by_titles: Option<Kind>,
     map: Option<&TableMap>,
     columns: &Columns,
 ) -> Result<(Kind, bool), ImportError> {
-    if let Some(kind) = said.or_else(|| map?.kind.clone()) {
+    if let Some(kind) = requested.or_else(|| map?.kind.clone()) {
         return Ok((kind, false));
     }
 
-    let is_open = by_titles
+    let is_undecided = by_titles
         .as_ref()
         .is_none_or(|kind| kind.as_str() == "contact");
     let has_amounts = map.is_some_and(TableMap::has_amounts);
-    if is_open
+    if is_undecided
         && (has_amounts || columns.may_be_payments(by_titles.as_ref().and_then(Schema::of)))
         && let Ok(payments) = Kind::parse("transaction")
     {
@@ -363,14 +470,13 @@ fn kind_of(
 /// Whether the running balance shows that the amounts are not where the map says, as in another
 /// bank's table.
 fn is_disproved(map: &TableMap, columns: &Columns, sample: &[StringRecord]) -> bool {
-    let of = |field: &str| columns.mapped(map.column(field)?).ok();
+    let mapped_index = |field: &str| columns.mapped(map.column(field)?).ok();
     roles::proven(columns, sample).is_some_and(|(amounts, _)| match amounts {
         Amounts::Together { amount, .. } => ["amount", "debit", "credit"]
             .iter()
-            .all(|field| of(field) != Some(amount)),
-        Amounts::Apart { debit, credit } => {
-            ![(debit, credit), (credit, debit)].contains(&(of("debit"), of("credit")))
-        }
+            .all(|field| mapped_index(field) != Some(amount)),
+        Amounts::Apart { debit, credit } => ![(debit, credit), (credit, debit)]
+            .contains(&(mapped_index("debit"), mapped_index("credit"))),
     })
 }
 
@@ -382,29 +488,36 @@ fn doubt_unread(
     collected: &Collected,
     may_be_payments: bool,
 ) {
-    let skipped = |reason: Reason| {
-        collected
-            .skipped
-            .iter()
-            .filter(|skipped| skipped.reason == reason)
-            .count()
+    let count_skipped = |reason: Reason| {
+        let skipped = collected.skipped.iter();
+        skipped.filter(|skipped| skipped.reason == reason).count()
     };
-    let (no_day, no_amount) = drafts.iter().fold((0, 0), |(no_day, no_amount), draft| {
-        (
-            no_day + usize::from(draft.day.is_none()),
-            no_amount + usize::from(draft.amount.is_none()),
-        )
-    });
-    let not_yet =
-        skipped(Reason::Pending {}) + skipped(Reason::Undone {}) + skipped(Reason::Balance {});
-    let has_nothing = drafts.is_empty() && not_yet == 0 && may_be_payments;
-    let lack_amounts = skipped(Reason::NoAmount {});
-    if table.when.is_none() || no_day * 2 > drafts.len() || has_nothing && lack_amounts == 0 {
+    let skipped_without_amount = count_skipped(Reason::NoAmount {});
+    let not_booked = count_skipped(Reason::Pending {})
+        + count_skipped(Reason::Undone {})
+        + count_skipped(Reason::Balance {});
+    let is_unexpectedly_empty = drafts.is_empty() && not_booked == 0 && may_be_payments;
+
+    let mut without_day = 0;
+    let mut without_amount = 0;
+    for draft in drafts.iter() {
+        without_day += usize::from(draft.day.is_none());
+        without_amount += usize::from(draft.amount.is_none());
+    }
+
+    if table.when.is_none()
+        || without_day * 2 > drafts.len()
+        || (is_unexpectedly_empty && skipped_without_amount == 0)
+    {
         table.unsure.insert(Topic::Date);
     }
 
-    let is_sparse = may_be_payments && lack_amounts > drafts.len() && !table.map.has_amounts();
-    if no_amount * 2 > drafts.len() || is_sparse || has_nothing && lack_amounts > 0 {
+    let is_sparse =
+        may_be_payments && skipped_without_amount > drafts.len() && !table.map.has_amounts();
+    if without_amount * 2 > drafts.len()
+        || is_sparse
+        || (is_unexpectedly_empty && skipped_without_amount > 0)
+    {
         table.unsure.insert(Topic::Amount);
     }
 }

@@ -86,13 +86,13 @@ fn sample(bytes: &[u8]) -> String {
         head = &head[..end];
     }
 
-    let mark = if bytes.starts_with(b"\xEF\xBB\xBF") {
+    let bom_length = if bytes.starts_with(b"\xEF\xBB\xBF") {
         3
     } else {
         0
     };
     let text = encoding
-        .decode_without_bom_handling(&head[mark.min(head.len())..])
+        .decode_without_bom_handling(&head[bom_length.min(head.len())..])
         .0;
     text.trim_start_matches('\u{feff}').to_owned()
 }

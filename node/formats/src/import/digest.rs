@@ -29,6 +29,7 @@ impl Content {
         }
     }
 
+    /// Adds the members of an object, sorted by name.
     pub(super) fn members(&mut self, members: &Members) {
         self.part(format!("{{{}", members.len()).as_bytes());
         let mut sorted: Vec<_> = members.iter().collect();
@@ -44,6 +45,7 @@ impl Content {
     }
 }
 
+/// The SHA-256 of a list of parts.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub(super) struct Digest(#[serde(with = "serde_bytes")] [u8; 32]);
 

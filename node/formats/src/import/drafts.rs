@@ -40,6 +40,7 @@ const WRITERS_OWN: [&str; 3] = ["vcard_version", "prodid", "revised"];
 const NAMES_OF_ONE_MAX: usize = 3;
 const UUID_BYTES: usize = 36;
 
+/// A record without an id.
 pub(super) struct Draft {
     pub(super) fields: Vec<(FieldName, Value)>,
     /// The identifier that the source gave it, as in [`Identity::given`].
@@ -82,7 +83,7 @@ impl Draft {
         let shares_detail = || {
             people(&self.fields, "")
                 .iter()
-                .any(|one| people(&newest.fields, "").contains(one))
+                .any(|identity| people(&newest.fields, "").contains(identity))
         };
         let is_earlier = || self.revised() < newest.revised();
         (name == new_name && !name.is_empty())
@@ -91,6 +92,7 @@ impl Draft {
     }
 }
 
+/// The drafts of one kind, in the order of the file.
 pub(super) struct Drafts<'k> {
     kind: &'k Kind,
     schema: Option<&'static Schema>,
@@ -117,38 +119,42 @@ impl<'k> Drafts<'k> {
     /// Keeps the last revised version of each card, or else the last in the file, and lists the
     /// others as skipped.
     pub(super) fn keep_newest(&mut self, collected: &mut Collected) {
-        let mut bearers: HashMap<&str, Vec<(usize, &Draft)>> = HashMap::new();
-        for (at, draft) in self.all.iter().enumerate() {
-            draft
-                .given
-                .iter()
-                .for_each(|given| bearers.entry(given).or_default().push((at, draft)));
+        let mut by_source_id: HashMap<&str, Vec<(usize, &Draft)>> = HashMap::new();
+        for (index, draft) in self.all.iter().enumerate() {
+            if let Some(source_id) = &draft.given {
+                by_source_id
+                    .entry(source_id)
+                    .or_default()
+                    .push((index, draft));
+            }
         }
 
         let mut replaced_by = HashMap::new();
-        for same in bearers.values().filter(|same| same.len() > 1) {
-            let Some((_, newest)) = same.iter().max_by_key(|(_, draft)| draft.revised()) else {
+        for versions in by_source_id.values().filter(|versions| versions.len() > 1) {
+            let Some((_, newest)) = versions.iter().max_by_key(|(_, draft)| draft.revised()) else {
                 continue;
             };
 
-            let names: HashSet<String> = same
+            let names: HashSet<String> = versions
                 .iter()
                 .map(|(_, draft)| name_of(&draft.fields))
                 .collect();
             if let Position::Line(line) = newest.place
                 && names.len() <= NAMES_OF_ONE_MAX
-                && same.iter().all(|(_, draft)| draft.is_version_of(newest))
+                && versions
+                    .iter()
+                    .all(|(_, draft)| draft.is_version_of(newest))
             {
                 // Exact duplicates are reported later, when the ids are assigned.
-                let older = same
+                let older = versions
                     .iter()
                     .filter(|(_, draft)| draft.content != newest.content);
-                replaced_by.extend(older.map(|(at, _)| (*at, line)));
+                replaced_by.extend(older.map(|(index, _)| (*index, line)));
             }
         }
 
-        for (at, draft) in std::mem::take(&mut self.all).into_iter().enumerate() {
-            match replaced_by.remove(&at) {
+        for (index, draft) in std::mem::take(&mut self.all).into_iter().enumerate() {
+            match replaced_by.remove(&index) {
                 Some(later_line) => {
                     collected.skip(draft.place, Reason::OlderVersion { later_line })
                 }
@@ -157,10 +163,10 @@ impl<'k> Drafts<'k> {
         }
     }
 
-    /// Assigns the ids. Duplicates are skipped with the reason `repeated`.
+    /// Assigns the ids. Duplicates are skipped with the reason `duplicate_reason`.
     pub(super) fn settle(
         self,
-        repeated: &Reason,
+        duplicate_reason: &Reason,
         collected: &mut Collected,
     ) -> Result<(), ImportError> {
         let shared = shared_identifiers(&self.all);
@@ -178,27 +184,28 @@ impl<'k> Drafts<'k> {
                 }
             })
             .collect();
+
         let mut order: Vec<usize> = (0..self.all.len()).collect();
-        order.sort_by_cached_key(|at| {
-            let Identity { given, likely } = &identities[*at];
+        order.sort_by_cached_key(|index| {
+            let Identity { given, likely } = &identities[*index];
             (given.is_none(), given.clone(), likely.iter().min().cloned())
         });
         let mut ids = Ids::default();
-        let mut given_ids = vec![None; self.all.len()];
+        let mut assigned_ids = vec![None; self.all.len()];
 
-        for at in order {
+        for index in order {
             let Draft {
                 fields, content, ..
-            } = &self.all[at];
-            given_ids[at] = match self.plain_title(fields) {
+            } = &self.all[index];
+            assigned_ids[index] = match self.plain_title(fields) {
                 Some(title) => Some(ids.numbered(title)),
                 None => ids.give(self.schema, fields, first_day(fields), *content),
             };
         }
 
-        for ((draft, identity), id) in self.all.into_iter().zip(identities).zip(given_ids) {
+        for ((draft, identity), id) in self.all.into_iter().zip(identities).zip(assigned_ids) {
             let Some(id) = id else {
-                collected.skip(draft.place, repeated.clone());
+                collected.skip(draft.place, duplicate_reason.clone());
                 continue;
             };
 
@@ -221,12 +228,11 @@ impl<'k> Drafts<'k> {
 
     /// The slug of a record's name or title, for kinds without a schema.
     fn plain_title(&self, fields: &[(FieldName, Value)]) -> Option<String> {
-        slug(
-            &self
-                .schema
-                .is_none()
-                .then(|| text_of(fields, "name").or_else(|| text_of(fields, "title")))??,
-        )
+        if self.schema.is_some() {
+            return None;
+        }
+        let title = text_of(fields, "name").or_else(|| text_of(fields, "title"))?;
+        slug(&title)
     }
 
     /// The identities by which a record can be recognised without an identifier. A name alone is
@@ -254,13 +260,13 @@ impl<'k> Drafts<'k> {
 /// Finds identifiers that several different records carry. Some programs give all records the same
 /// one.
 fn shared_identifiers(drafts: &[Draft]) -> HashSet<String> {
-    let mut bearers: HashMap<&str, String> = HashMap::new();
+    let mut owners: HashMap<&str, String> = HashMap::new();
     let mut shared = HashSet::new();
     for draft in drafts {
         let Some(given) = &draft.given else { continue };
-        let bearer = Some(name_of(&draft.fields)).filter(|name| !name.is_empty());
-        let bearer = bearer.unwrap_or_else(|| draft.content.short());
-        if *bearers.entry(given).or_insert_with(|| bearer.clone()) != bearer {
+        let owner = Some(name_of(&draft.fields)).filter(|name| !name.is_empty());
+        let owner = owner.unwrap_or_else(|| draft.content.short());
+        if *owners.entry(given).or_insert_with(|| owner.clone()) != owner {
             shared.insert(given.clone());
         }
     }
@@ -270,28 +276,28 @@ fn shared_identifiers(drafts: &[Draft]) -> HashSet<String> {
 /// One identity for each combination of the name with an email address, a phone number or another
 /// distinguishing field.
 fn people(fields: &[(FieldName, Value)], name: &str) -> Vec<String> {
-    let mut people = Vec::new();
-    for telling in TELLING {
+    let mut identities = Vec::new();
+    for distinguishing in TELLING {
         // A birthday, street or employer is used only if there is nothing better.
-        if !people.is_empty() && !matches!(telling, "email" | "phone") {
+        if !identities.is_empty() && !matches!(distinguishing, "email" | "phone") {
             break;
         }
         for (_, value) in fields
             .iter()
-            .filter(|(field, _)| base(field.as_str()) == telling)
+            .filter(|(field, _)| base(field.as_str()) == distinguishing)
         {
             let value = value.to_string();
-            let value = if telling == "phone" {
+            let value = if distinguishing == "phone" {
                 digits(&value)
             } else {
                 value.trim().to_lowercase()
             };
             if !value.is_empty() {
-                people.push(format!("{telling}:{value}:{name}"));
+                identities.push(format!("{distinguishing}:{value}:{name}"));
             }
         }
     }
-    people
+    identities
 }
 
 /// The given name and the family name, as far as a record has them.
@@ -339,9 +345,9 @@ fn digits(number: &str) -> String {
 
 /// Removes the number from a field name, so that `phone_2.label` becomes `phone.label`.
 fn base(name: &str) -> String {
-    let (field, about) = name
+    let (field, attribute) = name
         .split_once('.')
-        .map_or((name, None), |(field, about)| (field, Some(about)));
+        .map_or((name, None), |(field, attribute)| (field, Some(attribute)));
     let field = match field.rsplit_once('_') {
         Some((field, number))
             if !number.is_empty() && number.bytes().all(|byte| byte.is_ascii_digit()) =>
@@ -350,13 +356,16 @@ fn base(name: &str) -> String {
         }
         _ => field,
     };
-    about.map_or_else(|| field.to_owned(), |about| format!("{field}.{about}"))
+    attribute.map_or_else(
+        || field.to_owned(),
+        |attribute| format!("{field}.{attribute}"),
+    )
 }
 
 /// A digest of these fields, whatever their order and numbers.
 pub(super) fn content_of(fields: &[(FieldName, Value)]) -> Digest {
-    let own = |name: &FieldName| WRITERS_OWN.contains(&name.as_str());
-    let fields = fields.iter().filter(|(name, _)| !own(name));
+    let is_exporter_field = |name: &FieldName| WRITERS_OWN.contains(&name.as_str());
+    let fields = fields.iter().filter(|(name, _)| !is_exporter_field(name));
     let mut parts: Vec<_> = fields
         .map(|(name, value)| (base(name.as_str()), value.encode()))
         .collect();
@@ -380,12 +389,9 @@ pub(super) fn uid(text: &str) -> String {
             .bytes()
             .all(|byte| byte.is_ascii_hexdigit() || byte == b'-');
 
-    format!(
-        "uid:{}",
-        if is_uuid {
-            bare.to_ascii_lowercase()
-        } else {
-            bare.to_owned()
-        }
-    )
+    if is_uuid {
+        format!("uid:{}", bare.to_ascii_lowercase())
+    } else {
+        format!("uid:{bare}")
+    }
 }

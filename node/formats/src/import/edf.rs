@@ -33,13 +33,13 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
         .map(|(line, cells)| {
             (
                 *line,
-                [0, 1, 2].map(|at| cells.get(at).unwrap_or_default().trim()),
+                [0, 1, 2].map(|index| cells.get(index).unwrap_or_default().trim()),
             )
         })
         .collect();
 
-    for of_day in rows.chunk_by(|_, (_, [first, ..])| local_time(first).is_none()) {
-        let [(_, [day, ..]), readings @ ..] = of_day else {
+    for day_rows in rows.chunk_by(|_, (_, [first, ..])| local_time(first).is_none()) {
+        let [(_, [day, ..]), readings @ ..] = day_rows else {
             continue;
         };
         let Some(day) = local_time(day).map(|day| day.date()) else {
@@ -51,7 +51,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
             .filter_map(|(_, [time, ..])| time.parse().ok())
             .collect();
         let minutes = step(&times);
-        let mut is_first = true;
+        let mut is_end_of_day = true;
         for (line, [time, power, quality]) in readings {
             let Ok(time) = time.parse::<Time>() else {
                 entries.skip(*line, Reason::NoDay {});
@@ -63,8 +63,8 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
             }
 
             // Midnight at the top of a day is that day's end.
-            is_first &= time == Time::midnight();
-            let day = if is_first {
+            is_end_of_day &= time == Time::midnight();
+            let day = if is_end_of_day {
                 day.tomorrow().unwrap_or(day)
             } else {
                 day
@@ -87,7 +87,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
 
 /// The most frequent interval in minutes between the times of one day.
 fn step(times: &[Time]) -> i64 {
-    let seen = |minutes: i64| {
+    let occurrences = |minutes: i64| {
         let count = times
             .windows(2)
             .filter(|pair| pair[0].duration_since(pair[1]).as_secs().abs() == minutes * 60)
@@ -100,6 +100,6 @@ fn step(times: &[Time]) -> i64 {
     };
     STEPS
         .into_iter()
-        .max_by_key(|minutes| seen(*minutes))
+        .max_by_key(|minutes| occurrences(*minutes))
         .unwrap_or(30)
 }

@@ -41,17 +41,18 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
         )
     });
     let rows: Vec<(u64, Vec<&str>)> = rows.collect();
+
     let is_header = |cells: &[&str]| {
         [&DAYS[..], &INTERVALS, &OLD]
             .iter()
             .any(|titles| cells.starts_with(titles))
     };
-    let Some(at) = rows.iter().position(|(_, cells)| is_header(cells)) else {
+    let Some(header_index) = rows.iter().position(|(_, cells)| is_header(cells)) else {
         return entries.finish(Format::Enedis);
     };
 
     let above = || {
-        rows[..at]
+        rows[..header_index]
             .iter()
             .flat_map(|(_, cells)| cells.iter().copied())
     };
@@ -59,12 +60,13 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
         .find(|cell| cell.len() == METER_DIGITS && cell.bytes().all(|byte| byte.is_ascii_digit()));
     let mut words = above().chain([hints.name]).map(str::to_lowercase);
     let is_fed_in = words.any(|text| text.contains("production") && !text.contains("consommation"));
-    let header = &rows[at].1;
-    let rows = &rows[at + 1..];
+
+    let header = &rows[header_index].1;
+    let rows = &rows[header_index + 1..];
     let mut clock = FrenchClock::new();
 
-    for (at, (line, cells)) in rows.iter().enumerate() {
-        let cell = |at: usize| cells.get(at).copied().unwrap_or_default();
+    for (index, (line, cells)) in rows.iter().enumerate() {
+        let cell = |index: usize| cells.get(index).copied().unwrap_or_default();
         let mut entry = if header.starts_with(&DAYS) {
             let mut entry = electricity(
                 *line,
@@ -72,7 +74,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
             );
             entry.number("amount", plain_number(cell(1)));
             entry
-        } else if let Some((start, minutes)) = ending_at(rows, at)
+        } else if let Some((start, minutes)) = ending_at(rows, index)
             && header.starts_with(&OLD)
         {
             clock.reading(*line, start, minutes, plain_number(cell(1)), 1)
@@ -100,18 +102,16 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
 
 /// Start and minutes of the interval that ends with this row. It is as long as the step from the
 /// row before, or else to the next one.
-fn ending_at(rows: &[(u64, Vec<&str>)], at: usize) -> Option<(Timestamp, i64)> {
-    let end = |at: usize| rows.get(at)?.1.first()?.parse::<Timestamp>().ok();
+fn ending_at(rows: &[(u64, Vec<&str>)], index: usize) -> Option<(Timestamp, i64)> {
+    let end = |index: usize| rows.get(index)?.1.first()?.parse::<Timestamp>().ok();
     let step = |to: usize| Some(end(to)?.duration_since(end(to.checked_sub(1)?)?).as_mins());
-    let minutes = [step(at), step(at + 1)]
+    let minutes = [step(index), step(index + 1)]
         .into_iter()
         .flatten()
         .find(|minutes| (1..=60).contains(minutes))
         .unwrap_or(30);
-    Some((
-        end(at)?
-            .checked_sub(SignedDuration::from_mins(minutes))
-            .ok()?,
-        minutes,
-    ))
+    let start = end(index)?
+        .checked_sub(SignedDuration::from_mins(minutes))
+        .ok()?;
+    Some((start, minutes))
 }

@@ -13,7 +13,10 @@ use super::{
 
 /// Each line is `Variant = name, detector, reader, export instructions;`.
 macro_rules! formats {
-    ($( $(#[$doc:meta])* $name:ident = $word:literal, $recognises:expr, $read:expr, $export:expr; )*) => {
+($(
+    $(#[$doc:meta])*
+    $name:ident = $word:literal, $recognises:expr, $read:expr, $export:expr;
+)*) => {
         /// A file format.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
         pub enum Format { $( $(#[$doc])* $name, )* }
@@ -34,7 +37,11 @@ macro_rules! formats {
                 match self { $( Self::$name => $recognises(beginning), )* }
             }
 
-            pub(super) fn read(self, bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportError> {
+            pub(super) fn read(
+                self,
+                bytes: &[u8],
+                hints: &Hints<'_>,
+            ) -> Result<Encoded, ImportError> {
                 match self { $( Self::$name => $read(bytes, hints), )* }
             }
         }
@@ -67,7 +74,8 @@ formats! {
     /// Half hours of the French supplier EDF.
     Edf = "edf", edf::recognises, edf::read, Some("energy");
     /// Google's table of contacts.
-    GoogleContacts = "google-contacts", google_contacts::recognises, google_contacts::read, Some("contacts");
+    GoogleContacts =
+        "google-contacts", google_contacts::recognises, google_contacts::read, Some("contacts");
     /// Amazon's history of orders.
     Amazon = "amazon", amazon::recognises, amazon::read, Some("orders");
     /// Any PDF, with or without an invoice in XML inside. It is detected by its first bytes.

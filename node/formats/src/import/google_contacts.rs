@@ -35,19 +35,18 @@ pub(super) fn recognises(text: &str) -> bool {
 pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> {
     let mut entries = Entries::of(bytes, "contact", &[]);
     let (titles, rows) = csv::titled_rows(bytes, &mut entries);
-    let fields = Naming::new(
-        Kind::parse("contact")
-            .ok()
-            .and_then(|kind| Schema::of(&kind)),
-    )
-    .assign(&titles);
+    let schema = Kind::parse("contact")
+        .ok()
+        .and_then(|kind| Schema::of(&kind));
+    let fields = Naming::new(schema).assign(&titles);
+
     for (line, cells) in rows {
         let mut entry = Entry::on(line);
-        let titled = |wanted: String| {
+        let cell_under = |name: String| {
             titles
                 .iter()
-                .position(|title| *title == wanted)
-                .and_then(|at| cells.get(at))
+                .position(|title| *title == name)
+                .and_then(|index| cells.get(index))
         };
         for ((title, (field, _)), cell) in titles
             .iter()
@@ -58,8 +57,8 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
             let list = LISTS.iter().find(|(start, _)| title.starts_with(start));
             match (list, title.rsplit_once('_'), title.as_str()) {
                 (Some((_, field)), Some((column, "value")), _) => {
-                    let label = titled(format!("{column}_label"))
-                        .or_else(|| titled(format!("{column}_type")));
+                    let label = cell_under(format!("{column}_label"))
+                        .or_else(|| cell_under(format!("{column}_type")));
                     let label = unstarred(label.unwrap_or_default()).to_lowercase();
                     for value in cell.split(BETWEEN) {
                         let name = entry.free_name(field);
@@ -96,6 +95,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
     entries.finish(Format::GoogleContacts)
 }
 
+/// Removes the `* ` with which Google marks a default label.
 fn unstarred(label: &str) -> &str {
     label.trim_start_matches(['*', ' '])
 }

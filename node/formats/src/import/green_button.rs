@@ -51,12 +51,8 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
             .iter()
             .find(|(code, ..)| *code == reading_type.text("uom"))
         else {
-            entries.skip(
-                block.line(),
-                Reason::Unreadable {
-                    property: "uom".to_owned(),
-                },
-            );
+            let property = "uom".to_owned();
+            entries.skip(block.line(), Reason::Unreadable { property });
             continue;
         };
 
@@ -68,38 +64,26 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
 
         // These are the codes of `cumulative` and `summation`, whose values are those of a counter.
         if ["3", "9"].contains(&reading_type.text("accumulationBehaviour")) {
-            entries.skip(
-                block.line(),
-                Reason::Unreadable {
-                    property: "accumulationBehaviour".to_owned(),
-                },
-            );
+            let property = "accumulationBehaviour".to_owned();
+            entries.skip(block.line(), Reason::Unreadable { property });
             continue;
         }
 
         let is_gas = ["7", "8"].contains(&reading_type.text("commodity"));
+        let commodity = if is_gas {
+            "gas"
+        } else {
+            word(&COMMODITIES, meter.text("ServiceCategory/kind"))
+        };
+        let direction = word(&DIRECTIONS, reading_type.text("flowDirection"));
+        let meter_link = links(meter, "self").next();
+        let meter_id = meter_link.and_then(|link| link.rsplit('/').next());
         let shared = [
             ("unit", *unit),
-            (
-                "commodity",
-                if is_gas {
-                    "gas"
-                } else {
-                    word(&COMMODITIES, meter.text("ServiceCategory/kind"))
-                },
-            ),
-            (
-                "direction",
-                word(&DIRECTIONS, reading_type.text("flowDirection")),
-            ),
+            ("commodity", commodity),
+            ("direction", direction),
             ("currency", word(&CURRENCIES, reading_type.text("currency"))),
-            (
-                "meter",
-                links(meter, "self")
-                    .next()
-                    .and_then(|link| link.rsplit('/').next())
-                    .unwrap_or_default(),
-            ),
+            ("meter", meter_id.unwrap_or_default()),
         ];
 
         for reading in block.all(&["IntervalReading"]) {
@@ -140,27 +124,28 @@ struct Linked<'d> {
 }
 
 impl<'d> Linked<'d> {
-    fn of(feed: &[Tree<'d>], sort: &str, relation: &'static str) -> Self {
-        let all: Vec<_> = feed
+    fn of(feed: &[Tree<'d>], element: &str, relation: &'static str) -> Self {
+        let entries: Vec<_> = feed
             .iter()
             .copied()
-            .filter(|entry| holds(*entry, sort))
+            .filter(|entry| holds(*entry, element))
             .collect();
-        let by_link = all
+        let by_link = entries
             .iter()
             .flat_map(|entry| links(*entry, relation).map(|link| (link, *entry)))
             .collect();
 
         Self {
             by_link,
-            only: if all.len() == 1 {
-                all.first().copied()
+            only: if entries.len() == 1 {
+                entries.first().copied()
             } else {
                 None
             },
         }
     }
 
+    /// The entry that a link of `from` leads to. It is an empty element if there is none.
     fn follow(&self, from: Tree<'d>, relation: &'static str) -> Tree<'d> {
         links(from, relation)
             .find_map(|link| self.by_link.get(link).copied())
@@ -189,15 +174,12 @@ fn word<'c>(words: &[(&str, &'static str)], code: &'c str) -> &'c str {
         .map_or(code, |(_, word)| word)
 }
 
+/// Parses an integer, and multiplies it by ten to this power.
 fn scaled(text: &str, power: i32) -> Option<Decimal> {
     let whole = text
         .parse::<i128>()
         .ok()?
         .checked_mul(10_i128.checked_pow(power.max(0).unsigned_abs())?)?;
-    Some(Decimal::new(
-        whole,
-        u8::try_from(-power.min(0))
-            .ok()
-            .filter(|scale| *scale < 20)?,
-    ))
+    let scale = u8::try_from(-power.min(0)).ok()?;
+    (scale < 20).then(|| Decimal::new(whole, scale))
 }

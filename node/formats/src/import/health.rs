@@ -125,14 +125,12 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
     let mut collected = Collected::of(bytes);
 
     if let Some((item, is_full)) = condensed.stopped_at {
-        collected.skip(
-            Position::Item(item),
-            if is_full {
-                Reason::ExportFull {}
-            } else {
-                Reason::CutOff {}
-            },
-        );
+        let reason = if is_full {
+            Reason::ExportFull {}
+        } else {
+            Reason::CutOff {}
+        };
+        collected.skip(Position::Item(item), reason);
     }
 
     for (list, count) in condensed.unreadable {

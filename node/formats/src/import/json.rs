@@ -72,6 +72,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
         items: 0,
         is_export: false,
     };
+
     let documents = serde_json::Deserializer::from_str(&text).into_iter::<&RawValue>();
     for document in documents {
         reader.document(document.map_err(|broken| reader.broken(&broken))?)?;
@@ -101,6 +102,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
     ))
 }
 
+/// The state of reading one file.
 struct Reader<'t, 'k> {
     text: &'t str,
     kind: Option<&'k Kind>,
@@ -122,15 +124,23 @@ struct List<'t> {
     bytes: usize,
 }
 
+/// Where an item stands in its file.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Level {
+    /// It is the whole document, so it may be a wrapper even if it looks like a record.
+    Document,
+    Element,
+}
+
 impl<'t> Reader<'t, '_> {
     fn document(&mut self, document: &'t RawValue) -> Result<(), ImportError> {
         match begins(document) {
-            b'[' => self.items(self.elements(document)?, false),
+            b'[' => self.items(self.elements(document)?, Level::Element),
             b'{' => {
                 let members = self.pairs(document)?;
                 match members.first() {
                     Some((name, version)) if name == MARK => self.export(version, &members),
-                    _ => self.items(vec![document], true),
+                    _ => self.items(vec![document], Level::Document),
                 }
             }
             _ => self.item(document),
@@ -138,17 +148,17 @@ impl<'t> Reader<'t, '_> {
     }
 
     /// Imports each item, or the list inside it if the item is only a wrapper.
-    fn items(&mut self, items: Vec<&'t RawValue>, is_whole_file: bool) -> Result<(), ImportError> {
+    fn items(&mut self, items: Vec<&'t RawValue>, level: Level) -> Result<(), ImportError> {
         for item in items {
             let mut lists = Vec::new();
-            let is_wrapping = self.lists(item, "", is_whole_file, &mut lists)?;
+            let is_wrapper = self.lists(item, "", level, &mut lists)?;
             lists.sort_by_key(|list| (list.fits, list.bytes));
             let Some(best) = lists.last() else {
                 self.item(item)?;
                 continue;
             };
 
-            let is_list = is_wrapping || (is_whole_file && self.is_meant(item, best)?);
+            let is_list = is_wrapper || (level == Level::Document && self.is_meant(item, best)?);
             if !is_list {
                 self.item(item)?;
                 continue;
@@ -159,7 +169,7 @@ impl<'t> Reader<'t, '_> {
             let taken = best.name.clone();
             for list in lists {
                 if last_word(&list.name) == last_word(&taken) {
-                    self.items(list.items, false)?;
+                    self.items(list.items, Level::Element)?;
                 } else {
                     let reason = Reason::OtherList {
                         count: list.items.len() as u64,
@@ -173,26 +183,26 @@ impl<'t> Reader<'t, '_> {
     }
 
     /// Collects the lists of objects inside an object, and returns whether the object is only a
-    /// wrapper. Unless `all` is set, the search stops as soon as the object turns out to be a
-    /// record.
+    /// wrapper. Except in a whole document, the search stops as soon as the object turns out to be
+    /// a record.
     fn lists(
         &self,
         json: &'t RawValue,
-        above: &str,
-        all: bool,
+        parent_path: &str,
+        level: Level,
         lists: &mut Vec<List<'t>>,
     ) -> Result<bool, ImportError> {
-        if begins(json) != b'{' || above.matches('.').count() >= WRAPPINGS_MAX {
+        if begins(json) != b'{' || parent_path.matches('.').count() >= WRAPPINGS_MAX {
             return Ok(false);
         }
 
-        let mut is_wrapping = true;
+        let mut is_wrapper = true;
         for (name, member) in self.pairs(json)? {
             let plain = plain_name(&name, "").unwrap_or_default();
-            let path = if above.is_empty() {
+            let path = if parent_path.is_empty() {
                 name
             } else {
-                format!("{above}.{name}")
+                format!("{parent_path}.{name}")
             };
             match begins(member) {
                 b'[' if begins_with_object(member) => {
@@ -206,17 +216,17 @@ impl<'t> Reader<'t, '_> {
                     });
                 }
                 b'{' if member.get().len() > 2 => {
-                    is_wrapping &= self.lists(member, &path, all, lists)?
+                    is_wrapper &= self.lists(member, &path, level, lists)?
                 }
                 b'[' | b'{' | b'n' => {}
-                _ => is_wrapping &= !self.is_telling(&plain),
+                _ => is_wrapper &= !self.is_telling(&plain),
             }
 
-            if !is_wrapping && !all {
+            if !is_wrapper && level == Level::Element {
                 return Ok(false);
             }
         }
-        Ok(is_wrapping)
+        Ok(is_wrapper)
     }
 
     /// Whether this list is the real content of the file, although the enclosing object looks like
@@ -226,19 +236,20 @@ impl<'t> Reader<'t, '_> {
         let is_of_kind = self
             .kind
             .is_some_and(|kind| word.trim_end_matches('s') == kind.as_str());
-        let is_bare = || -> Result<bool, ImportError> {
-            let members = self.pairs(object)?;
-            let single = members
-                .iter()
-                .filter(|(_, member)| !matches!(begins(member), b'[' | b'{' | b'n'));
-            Ok(!single
-                .filter_map(|(name, _)| plain_name(name, ""))
-                .any(|name| self.is_telling(&name)))
-        };
+        if is_of_kind || list.bytes > VALUE_MAX_BYTES {
+            return Ok(true);
+        }
+        if word != "items" && list.fits <= self.fits(object)? {
+            return Ok(false);
+        }
 
-        Ok(is_of_kind
-            || list.bytes > VALUE_MAX_BYTES
-            || ((word == "items" || list.fits > self.fits(object)?) && is_bare()?))
+        let members = self.pairs(object)?;
+        let has_record_member = members
+            .iter()
+            .filter(|(_, member)| !matches!(begins(member), b'[' | b'{' | b'n'))
+            .filter_map(|(name, _)| plain_name(name, ""))
+            .any(|name| self.is_telling(&name));
+        Ok(!has_record_member)
     }
 
     fn fits(&self, json: &'t RawValue) -> Result<usize, ImportError> {
@@ -268,28 +279,22 @@ impl<'t> Reader<'t, '_> {
     }
 
     /// Converts the parser's syntax error.
-    fn broken(&self, broken: &serde_json::Error) -> ImportError {
-        let line = broken.line();
-        let column = broken.column();
-        let before: usize = self
-            .text
-            .split_inclusive('\n')
-            .take(line.saturating_sub(1))
-            .map(str::len)
-            .sum();
-        let before = self
-            .text
-            .get(..before + column.saturating_sub(1))
-            .unwrap_or_default();
+    fn broken(&self, error: &serde_json::Error) -> ImportError {
+        let line = error.line();
+        let column = error.column();
+        let earlier_lines = self.text.split_inclusive('\n').take(line.saturating_sub(1));
+        let line_start: usize = earlier_lines.map(str::len).sum();
+        let offset = line_start + column.saturating_sub(1);
+        let before = self.text.get(..offset).unwrap_or_default();
 
-        let fault = match broken.classify() {
+        let fault = match error.classify() {
             Category::Eof => JsonFault::Cut,
             _ if before.trim_end().ends_with(',')
                 && self.text[before.len()..].starts_with([']', '}']) =>
             {
                 JsonFault::TrailingComma
             }
-            _ => JsonFault::of(&broken.to_string()),
+            _ => JsonFault::of(&error.to_string()),
         };
 
         ImportError::Broken {
@@ -307,6 +312,7 @@ impl<'t> Reader<'t, '_> {
         self.fault_at(part, JsonFault::of(&error.to_string()))
     }
 
+    /// The error for a part of the text, with the line and the column at which it begins.
     fn fault_at(&self, part: &RawValue, fault: JsonFault) -> ImportError {
         let offset = (part.get().as_ptr() as usize).saturating_sub(self.text.as_ptr() as usize);
         let before = &self.text.as_bytes()[..offset.min(self.text.len())];
@@ -331,15 +337,11 @@ impl<'t> Reader<'t, '_> {
             return Err(ImportError::ItemTooLarge { item: self.items });
         }
 
-        let place = Position::Item(self.items);
+        let position = Position::Item(self.items);
         let json = whole(raw, LEVELS_MAX).map_err(|fault| self.fault_at(raw, fault))?;
         let Json::Object(members) = &json else {
-            self.collected.skip(
-                place,
-                Reason::NoObject {
-                    noun: noun(&json).to_owned(),
-                },
-            );
+            let noun = noun(&json).to_owned();
+            self.collected.skip(position, Reason::NoObject { noun });
             return Ok(());
         };
 
@@ -351,7 +353,7 @@ impl<'t> Reader<'t, '_> {
 
         let flat = flatten(members);
         if flat.len() > FIELDS_PER_RECORD_MAX {
-            self.collected.skip(place, too_many_fields(flat.len()));
+            self.collected.skip(position, too_many_fields(flat.len()));
             return Ok(());
         }
 
@@ -359,31 +361,32 @@ impl<'t> Reader<'t, '_> {
         let mut fields = Vec::with_capacity(values.len());
         for ((name, field), json) in self.naming.assign(&names).into_iter().zip(values) {
             let field = field.or_else(|| self.schema.and_then(|schema| schema.field(&name)));
-            if let Some(value) = self
-                .collected
-                .checked(value(field, json), &place, name.as_str())
+            if let Some(value) =
+                self.collected
+                    .checked(value(field, json), &position, name.as_str())
             {
                 fields.push((name, value));
             }
         }
 
         if fields.is_empty() {
-            self.collected.skip(place, Reason::NoValue {});
+            self.collected.skip(position, Reason::NoValue {});
             return Ok(());
         }
 
         let mut content = Content::default();
         content.members(members);
-        let (given, number) = identifier(members);
+        let (source_id, weak_id) = identifier(members);
         drafts.push(Draft {
             fields,
-            given,
-            number,
+            given: source_id,
+            number: weak_id,
             content: content.finish(),
-            place,
+            place: position,
         })
     }
 
+    /// Imports an export of Allod. Fails if its version is not [`VERSION`].
     fn export(
         &mut self,
         version: &RawValue,
@@ -412,12 +415,12 @@ impl<'t> Reader<'t, '_> {
     fn exported(&mut self, json: &Json) -> Result<(), ImportError> {
         self.items += 1;
         let item = self.items;
-        let place = Position::Record(item);
+        let position = Position::Record(item);
         let path = json["record"]
             .as_str()
             .and_then(|text| text.parse::<RecordPath>().ok());
         let (Some(record), Some(members)) = (path, json["fields"].as_object()) else {
-            self.collected.skip(place, Reason::NoRecord {});
+            self.collected.skip(position, Reason::NoRecord {});
             return Ok(());
         };
 
@@ -425,39 +428,39 @@ impl<'t> Reader<'t, '_> {
             let wanted = kind.to_string();
             let kind = record.kind.to_string();
             self.collected
-                .skip(place, Reason::OtherKind { kind, wanted });
+                .skip(position, Reason::OtherKind { kind, wanted });
             return Ok(());
         }
 
         let mut fields = Vec::with_capacity(members.len());
-        let mut left_out = None;
+        let mut gift_reason = None;
         for (name, member) in members {
             // Older exports don't say whether a gift was accepted. The user accepts such gifts by
             // naming their kind.
-            let is_given = member["source"]
+            let is_gift = member["source"]
                 .as_str()
                 .is_some_and(|source| source.starts_with(SOURCE_PREFIX));
             match member[ACCEPTED].as_bool() {
-                Some(false) => left_out = Some(Reason::WaitingGift {}),
-                None if is_given && self.kind.is_none() => {
-                    left_out = Some(Reason::OlderGift {
+                Some(false) => gift_reason = Some(Reason::WaitingGift {}),
+                None if is_gift && self.kind.is_none() => {
+                    gift_reason = Some(Reason::OlderGift {
                         kind: record.kind.to_string(),
                     });
                 }
                 _ => match exported_field(name, member) {
                     Ok(field) => fields.push(field),
-                    Err(why) => self.collected.skip(
+                    Err(reason) => self.collected.skip(
                         Position::RecordField {
                             item,
                             field: name.clone(),
                         },
-                        why,
+                        reason,
                     ),
                 },
             }
         }
 
-        if let Some(reason) = left_out {
+        if let Some(reason) = gift_reason {
             self.collected.skip(Position::Record(item), reason);
             if fields.is_empty() {
                 return Ok(());
@@ -470,7 +473,7 @@ impl<'t> Reader<'t, '_> {
                 about,
                 ..ImportItem::new(record, fields)
             },
-            place,
+            position,
         )
     }
 }
@@ -478,12 +481,12 @@ impl<'t> Reader<'t, '_> {
 /// An item's identifier. It is returned first if it is unique by itself, and second if it needs the
 /// name too.
 fn identifier(members: &Members) -> (Option<String>, Option<String>) {
-    let member = |wanted: &str| {
+    let member = |key: &str| {
         members
             .iter()
-            .find(|(name, _)| name.eq_ignore_ascii_case(wanted))
+            .find(|(name, _)| name.eq_ignore_ascii_case(key))
     };
-    let written = |json: &Json| match json {
+    let as_identifier = |json: &Json| match json {
         Json::String(text) => {
             Some(text.trim().to_owned()).filter(|text| (1..=256).contains(&text.len()))
         }
@@ -493,14 +496,14 @@ fn identifier(members: &Members) -> (Option<String>, Option<String>) {
 
     let Some(text) = IDENTIFIERS
         .iter()
-        .find_map(|wanted| member(wanted).and_then(|(_, json)| written(json)))
+        .find_map(|key| member(key).and_then(|(_, json)| as_identifier(json)))
     else {
         return (None, None);
     };
 
-    let stands_alone =
+    let is_unique =
         text.len() >= IDENTIFIER_MIN_BYTES && text.bytes().any(|byte| byte.is_ascii_digit());
-    if stands_alone {
+    if is_unique {
         (Some(uid(&text)), None)
     } else {
         (None, Some(format!("id:{text}")))
@@ -523,28 +526,31 @@ fn begins_with_object(array: &RawValue) -> bool {
 /// Parses a record. Two members with the same name are both kept, as `phone` and `phone_2`.
 fn whole(raw: &RawValue, levels: usize) -> Result<Json, JsonFault> {
     let fault = |error: serde_json::Error| JsonFault::of(&error.to_string());
-    let below = levels.checked_sub(1).ok_or(JsonFault::TooDeep)?;
+    let levels_below = levels.checked_sub(1).ok_or(JsonFault::TooDeep)?;
     match begins(raw) {
         b'[' => {
             let items: Vec<&RawValue> = serde_json::from_str(raw.get()).map_err(fault)?;
-            items.into_iter().map(|item| whole(item, below)).collect()
+            items
+                .into_iter()
+                .map(|item| whole(item, levels_below))
+                .collect()
         }
         b'{' => {
             let pairs = pairs_of(raw).map_err(fault)?;
             let mut members = Members::with_capacity(pairs.len());
             let mut numbers: HashMap<String, usize> = HashMap::new();
             for (name, member) in pairs {
-                let json = whole(member, below)?;
-                let mut free = name.clone();
-                while let Some(other) = members.get(&free) {
+                let json = whole(member, levels_below)?;
+                let mut free_name = name.clone();
+                while let Some(other) = members.get(&free_name) {
                     if *other == json {
                         break;
                     }
                     let number = numbers.entry(name.clone()).or_insert(1);
                     *number += 1;
-                    free = numbered(&name, *number);
+                    free_name = numbered(&name, *number);
                 }
-                members.insert(free, json);
+                members.insert(free_name, json);
             }
             Ok(Json::Object(members))
         }
@@ -604,17 +610,17 @@ fn flatten(members: &Members) -> Vec<(String, &Json)> {
 
 fn flatten_into<'j>(
     flat: &mut Vec<(String, &'j Json)>,
-    above: &str,
+    parent_path: &str,
     members: &'j Members,
     depth: usize,
 ) {
     for (name, json) in members {
         // A name without Latin letters is replaced by its digest, since its position may change.
         let plain = plain_name(name, "").unwrap_or_else(|| format!("member_{}", digits_of(name)));
-        let path = if above.is_empty() {
+        let path = if parent_path.is_empty() {
             plain
         } else {
-            format!("{above}.{plain}")
+            format!("{parent_path}.{plain}")
         };
         match json {
             Json::Null => {}
@@ -674,13 +680,13 @@ fn pairs_of(json: &RawValue) -> serde_json::Result<Vec<(String, &RawValue)>> {
 
 /// Collects up to [`RECORDS_MAX`] items.
 fn bounded<T, E: Error>(mut next: impl FnMut() -> Result<Option<T>, E>) -> Result<Vec<T>, E> {
-    let all: Vec<T> = std::iter::from_fn(|| next().transpose())
+    let items: Vec<T> = std::iter::from_fn(|| next().transpose())
         .take(RECORDS_MAX + 1)
         .collect::<Result<_, E>>()?;
-    if all.len() > RECORDS_MAX {
+    if items.len() > RECORDS_MAX {
         Err(E::custom(TOO_MANY))
     } else {
-        Ok(all)
+        Ok(items)
     }
 }
 

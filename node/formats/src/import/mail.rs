@@ -72,19 +72,17 @@ impl Sender {
     /// Merges the result of another survey. If the periods overlap, both may have seen the same
     /// mails, so the larger count is kept.
     pub fn merge(&mut self, other: Self) {
-        let before = |one: &Self, next: &Self| !one.last.is_empty() && one.last < next.first;
-        let are_apart = before(self, &other) || before(&other, self);
-        self.join(
-            other,
-            if are_apart {
-                u32::saturating_add
-            } else {
-                u32::max
-            },
-        );
+        let precedes =
+            |first: &Self, second: &Self| !first.last.is_empty() && first.last < second.first;
+        if precedes(self, &other) || precedes(&other, self) {
+            self.join(other, u32::saturating_add);
+        } else {
+            self.join(other, u32::max);
+        }
     }
 
-    fn join(&mut self, mut other: Self, count: fn(u32, u32) -> u32) {
+    /// Takes the newer details of the two, and joins their counters with `combine_counts`.
+    fn join(&mut self, mut other: Self, combine_counts: fn(u32, u32) -> u32) {
         // Anybody can write an unconfirmed mail in a company's name, so it adds nothing to
         // confirmed ones.
         if self.proven != other.proven {
@@ -93,6 +91,7 @@ impl Sender {
             }
             return;
         }
+
         if self.name != other.name && self.name == headers::name_of_domain(&self.sender) {
             self.name.clone_from(&other.name);
         }
@@ -104,9 +103,9 @@ impl Sender {
             self.first = other.first;
         }
 
-        self.mails = count(self.mails, other.mails);
-        self.purchases = count(self.purchases, other.purchases);
-        self.ads = count(self.ads, other.ads);
+        self.mails = combine_counts(self.mails, other.mails);
+        self.purchases = combine_counts(self.purchases, other.purchases);
+        self.ads = combine_counts(self.ads, other.ads);
         self.last_ad = other.last_ad.max(std::mem::take(&mut self.last_ad));
         for (newer, older) in [
             (&mut self.to, other.to),
@@ -165,8 +164,11 @@ impl Survey {
             } else {
                 block.len() - MAIL_HEAD_MAX_BYTES
             };
-            for at in separator.find_iter(&block).take_while(|at| *at < end) {
-                let mail = &block[at + 1..block.len().min(at + MAIL_HEAD_MAX_BYTES)];
+            for offset in separator
+                .find_iter(&block)
+                .take_while(|offset| *offset < end)
+            {
+                let mail = &block[offset + 1..block.len().min(offset + MAIL_HEAD_MAX_BYTES)];
                 survey.count(after_postmark(mail).unwrap_or_default());
             }
             if is_last {
@@ -180,16 +182,18 @@ impl Survey {
     /// one each.
     pub fn add(&mut self, other: Self) {
         self.mails += other.mails;
-        other
-            .senders
-            .into_values()
-            .for_each(|sender| self.add_sender(sender, other.mails == 1));
-        self.people.extend(
-            other
-                .people
-                .into_iter()
-                .take(SENDERS_MAX.saturating_sub(self.people.len())),
-        );
+        for sender in other.senders.into_values() {
+            if other.mails == 1 {
+                self.add_sender(sender, |known, sender| {
+                    known.join(sender, u32::saturating_add)
+                });
+            } else {
+                self.add_sender(sender, Sender::merge);
+            }
+        }
+
+        let capacity = SENDERS_MAX.saturating_sub(self.people.len());
+        self.people.extend(other.people.into_iter().take(capacity));
     }
 
     fn count(&mut self, mail: &[u8]) {
@@ -199,28 +203,31 @@ impl Survey {
 
         self.mails += 1;
         match author {
-            Author::Company(sender) => self.add_sender(sender, true),
+            Author::Company(sender) => {
+                self.add_sender(sender, |known, sender| {
+                    known.join(sender, u32::saturating_add)
+                });
+            }
             Author::Person(name) if self.people.len() < SENDERS_MAX => {
-                drop(self.people.insert(name))
+                self.people.insert(name);
             }
             Author::Person(_) | Author::Ignored => {}
         }
     }
 
-    fn add_sender(&mut self, sender: Sender, is_one_mail: bool) {
+    /// Adds a new sender, or merges it into the known one with `merge`.
+    fn add_sender(&mut self, sender: Sender, merge: fn(&mut Sender, Sender)) {
         // Unconfirmed senders may fill only half of the list, so that years of spam cannot crowd
         // out a real company.
-        let has_room = self.senders.len()
-            < if sender.proven {
-                SENDERS_MAX
-            } else {
-                SENDERS_MAX / 2
-            };
-        match self.senders.get_mut(&sender.sender) {
-            Some(known) if is_one_mail => known.join(sender, u32::saturating_add),
-            Some(known) => known.merge(sender),
-            None if has_room => drop(self.senders.insert(sender.sender.clone(), sender)),
-            None => {}
+        let limit = if sender.proven {
+            SENDERS_MAX
+        } else {
+            SENDERS_MAX / 2
+        };
+        if let Some(known) = self.senders.get_mut(&sender.sender) {
+            merge(known, sender);
+        } else if self.senders.len() < limit {
+            self.senders.insert(sender.sender.clone(), sender);
         }
     }
 }

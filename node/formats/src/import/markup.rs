@@ -32,6 +32,8 @@ pub(super) struct Tree<'d>(&'d [Element]);
 const LEFT_OPEN_MAX: usize = 64;
 
 impl Document {
+    /// Parses as much as is well-formed. Fails only if there are more than [`ELEMENTS_MAX`]
+    /// elements.
     pub(super) fn parse(text: &str) -> Result<Self, ImportError> {
         let mut reader = Reader::from_str(text);
         let config = reader.config_mut();
@@ -39,29 +41,35 @@ impl Document {
         config.allow_unmatched_ends = true;
         config.expand_empty_elements = true;
         config.allow_dangling_amp = true;
+
         let mut elements = Vec::<Element>::new();
         let mut open = Vec::<usize>::new();
         let mut line = 1;
-        let mut counted = 0;
+        let mut counted_up_to = 0;
         let mut takes_text = false;
 
         loop {
-            let at = usize::try_from(reader.buffer_position())
+            let offset = usize::try_from(reader.buffer_position())
                 .unwrap_or(usize::MAX)
-                .clamp(counted, text.len());
-            line += text.as_bytes()[counted..at]
+                .clamp(counted_up_to, text.len());
+            line += text.as_bytes()[counted_up_to..offset]
                 .iter()
                 .filter(|byte| **byte == b'\n')
                 .count() as u64;
-            counted = at;
-            let more = match reader.read_event() {
+            counted_up_to = offset;
+            let content = match reader.read_event() {
                 Ok(Event::Start(_)) if elements.len() == ELEMENTS_MAX => {
                     return Err(ImportError::TooManyRecords);
                 }
                 Ok(Event::Start(start)) => {
                     let attributes = start.attributes().map_while(Result::ok);
                     let attributes = attributes
-                        .map(|one| (one.key.as_ref().to_owned(), one.value.into_owned()))
+                        .map(|attribute| {
+                            (
+                                attribute.key.as_ref().to_owned(),
+                                attribute.value.into_owned(),
+                            )
+                        })
                         .collect();
                     let name = start.local_name().as_ref().to_owned();
                     open.push(elements.len());
@@ -76,7 +84,7 @@ impl Document {
                     continue;
                 }
                 Ok(Event::End(end)) => {
-                    let starts = |at: &usize| elements[*at].name == end.local_name().as_ref();
+                    let starts = |index: &usize| elements[*index].name == end.local_name().as_ref();
                     if let Some(back) = open.iter().rev().take(LEFT_OPEN_MAX).position(starts) {
                         let start = open.split_off(open.len() - back - 1)[0];
                         elements[start].inside = Some(elements.len() - start - 1);
@@ -111,7 +119,7 @@ impl Document {
             if let Some(last) = elements.last_mut()
                 && takes_text
             {
-                last.text.push_str(more.trim_matches(['\r', '\n']));
+                last.text.push_str(content.trim_matches(['\r', '\n']));
             }
         }
     }
@@ -127,13 +135,13 @@ impl<'d> Tree<'d> {
     pub(super) fn all(self, names: &[&str]) -> Vec<Self> {
         let mut rest = self.0.get(1..).unwrap_or_default();
         let mut found = Vec::new();
-        while let Some(at) = rest
+        while let Some(index) = rest
             .iter()
             .position(|element| names.contains(&element.name.as_str()))
         {
-            let (one, behind) = rest[at..].split_at(1 + rest[at].inside.unwrap_or_default());
-            found.push(Self(one));
-            rest = behind;
+            let (tree, after) = rest[index..].split_at(1 + rest[index].inside.unwrap_or_default());
+            found.push(Self(tree));
+            rest = after;
         }
         found
     }
@@ -155,9 +163,9 @@ impl<'d> Tree<'d> {
     pub(super) fn children(self) -> impl Iterator<Item = Self> {
         let mut rest = self.0.get(1..).unwrap_or_default();
         std::iter::from_fn(move || {
-            let (one, behind) = rest.split_at(1 + rest.first()?.inside.unwrap_or_default());
-            rest = behind;
-            Some(Self(one))
+            let (tree, after) = rest.split_at(1 + rest.first()?.inside.unwrap_or_default());
+            rest = after;
+            Some(Self(tree))
         })
     }
 

@@ -32,7 +32,8 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
 
     // A statement is identified by its number and its opening balance.
     let mut number = "";
-    let mut opening = (0, "");
+    let mut opening_line = 0;
+    let mut opening_balance = "";
     let mut overlaps = Overlaps::default();
     let mut tags = tags(&text).into_iter().peekable();
     while let Some((line, tag, lines)) = tags.next() {
@@ -42,40 +43,48 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
             "60" => {
                 currency = lines[0].get(7..10).unwrap_or_default();
                 sum = balance(lines[0]);
-                opening = (line, lines[0]);
+                opening_line = line;
+                opening_balance = lines[0];
             }
             "61" => {
+                let mut text_lines = Vec::new();
+                while let Some((_, _, more)) = tags.next_if(|(_, tag, _)| *tag == "86") {
+                    text_lines.extend(more);
+                }
+
                 let mut entry = Entry::on(line);
                 let amount = movement(lines[0], &mut entry);
                 sum = sum.and_then(|sum: Decimal| sum.plus(amount?));
+                let first_text = text_lines.first().unwrap_or(&"");
                 entry
                     .number("amount", amount)
                     .text("account", account)
-                    .text("currency", currency);
-                entry.text("note", &lines[1..].join(" "));
-                let texts = std::iter::from_fn(|| tags.next_if(|(_, tag, _)| *tag == "86"));
-                let texts: Vec<_> = texts.flat_map(|(_, _, lines)| lines).collect();
-                entry.text(
-                    "type_code",
-                    &type_code(lines[0], texts.first().unwrap_or(&"")),
-                );
-                details::describe(&texts, amount.is_some_and(Decimal::is_negative), &mut entry);
+                    .text("currency", currency)
+                    .text("note", &lines[1..].join(" "))
+                    .text("type_code", &type_code(lines[0], first_text));
+                let is_out = amount.is_some_and(Decimal::is_negative);
+                details::describe(&text_lines, is_out, &mut entry);
 
                 // Some banks give the other account a line of its own.
-                if let Some(iban) = lines.get(1).filter(|text| {
-                    is_iban(text.trim()) && entry.get("counterparty_account").is_empty()
-                }) {
+                if let Some(iban) = lines.get(1)
+                    && is_iban(iban.trim())
+                    && entry.get("counterparty_account").is_empty()
+                {
                     entry.text("counterparty_account", iban);
                 }
 
+                let key = [
+                    account,
+                    number,
+                    opening_balance,
+                    lines[0],
+                    &text_lines.concat(),
+                ];
                 // In a truncated file, the last payment may lack part of the text that identifies
                 // it.
                 if tags.peek().is_none() {
                     entries.skip(line, Reason::CutOff {});
-                } else if overlaps.is_repeated(
-                    [account, number, opening.1, lines[0], &texts.concat()],
-                    opening.0,
-                ) {
+                } else if overlaps.is_repeated(key, opening_line) {
                     entries.skip(line, Reason::SameRow {});
                 } else {
                     entries.push(entry)?;
@@ -107,11 +116,8 @@ fn is_iban(text: &str) -> bool {
 fn tags(text: &str) -> Vec<(u64, &str, Vec<&str>)> {
     let mut tags: Vec<(u64, &str, Vec<&str>)> = Vec::new();
     for (number, line) in (1..).zip(text.lines()) {
-        let is_tag = |tag: &str| matches!(tag.as_bytes(), [b'1' | b'2' | b'6' | b'8', b'0'..=b'9', rest @ ..] if rest.len() < 2);
-        match (
-            line.strip_prefix(':').and_then(|line| line.split_once(':')),
-            tags.last_mut(),
-        ) {
+        let tagged = line.strip_prefix(':').and_then(|line| line.split_once(':'));
+        match (tagged, tags.last_mut()) {
             (Some((tag, rest)), _) if is_tag(tag) => tags.push((number, tag, vec![rest])),
             (_, Some((_, _, lines))) => lines.push(line),
             _ => {}
@@ -120,14 +126,21 @@ fn tags(text: &str) -> Vec<(u64, &str, Vec<&str>)> {
     tags
 }
 
+/// Whether this is a tag such as `25` or `60F`.
+fn is_tag(text: &str) -> bool {
+    matches!(
+        text.as_bytes(),
+        [b'1' | b'2' | b'6' | b'8', b'0'..=b'9'] | [b'1' | b'2' | b'6' | b'8', b'0'..=b'9', _]
+    )
+}
+
 /// Parses a balance such as `C260608EUR820,15`.
 fn balance(text: &str) -> Option<Decimal> {
-    plain_number(text.get(10..)?).map(|size| {
-        if text.starts_with('D') {
-            size.negated()
-        } else {
-            size
-        }
+    let magnitude = plain_number(text.get(10..)?)?;
+    Some(if text.starts_with('D') {
+        magnitude.negated()
+    } else {
+        magnitude
     })
 }
 
@@ -139,40 +152,36 @@ fn movement(text: &str, entry: &mut Entry) -> Option<Decimal> {
     entry
         .day("date", booking_day(days).or(value_date))
         .day("value_date", value_date);
+
     let (direction, rest) = rest.split_at(rest.find(|letter: char| letter.is_ascii_digit())?);
-    let (size, rest) = rest.split_at(
+    let (magnitude, rest) = rest.split_at(
         rest.find(|letter: char| letter.is_ascii_alphabetic())
             .unwrap_or(rest.len()),
     );
     let references = rest.get(4..).unwrap_or_default();
-    let (own, banks) = references.split_once("//").unwrap_or((references, ""));
+    let (own_reference, bank_reference) = references.split_once("//").unwrap_or((references, ""));
     entry
-        .text("reference", own.trim_start_matches("NONREF"))
-        .text("bank_reference", banks);
+        .text("reference", own_reference.trim_start_matches("NONREF"))
+        .text("bank_reference", bank_reference);
 
-    entry.text(
-        "reversal",
-        if direction.trim().starts_with('R') {
-            "yes"
-        } else {
-            ""
-        },
-    );
+    if direction.trim().starts_with('R') {
+        entry.text("reversal", "yes");
+    }
 
     // A leading R marks a reversal. A trailing letter is the third letter of the currency.
     match direction.trim().as_bytes() {
-        [b'D', ..] | [b'R', b'C', ..] => plain_number(size).map(Decimal::negated),
-        [b'C', ..] | [b'R', b'D', ..] => plain_number(size),
+        [b'D', ..] | [b'R', b'C', ..] => plain_number(magnitude).map(Decimal::negated),
+        [b'C', ..] | [b'R', b'D', ..] => plain_number(magnitude),
         _ => None,
     }
 }
 
 /// Returns SWIFT's type after the amount, such as `NDDT`, and the German business code before the
 /// text, as `GVC105`.
-fn type_code(movement: &str, text: &str) -> String {
-    let behind = movement
+fn type_code(statement_line: &str, text: &str) -> String {
+    let after_amount = statement_line
         .split_once(',')
-        .map(|(_, rest)| rest.trim_start_matches(|one: char| one.is_ascii_digit()));
+        .map(|(_, rest)| rest.trim_start_matches(|letter: char| letter.is_ascii_digit()));
     let german = text
         .trim_start()
         .split_once('?')
@@ -182,7 +191,9 @@ fn type_code(movement: &str, text: &str) -> String {
         .unwrap_or_default();
     format!(
         "{} {german}",
-        behind.and_then(|rest| rest.get(..4)).unwrap_or_default()
+        after_amount
+            .and_then(|rest| rest.get(..4))
+            .unwrap_or_default()
     )
 }
 

@@ -27,7 +27,7 @@ pub(super) const SOURCE_ID: &str = "source_id";
 pub(super) fn plain_name(foreign: &str, keep: &str) -> Option<String> {
     let mut plain = String::with_capacity(foreign.len());
     // Most cells of a table come here, and ASCII needs no decomposing.
-    let bare: Cow<'_, str> = match foreign.is_ascii() {
+    let unaccented: Cow<'_, str> = match foreign.is_ascii() {
         true => foreign.into(),
         false => foreign
             .nfkd()
@@ -37,29 +37,29 @@ pub(super) fn plain_name(foreign: &str, keep: &str) -> Option<String> {
 
     // A capital after a small letter begins a word (`createdAt`), unless only one letter precedes
     // it (`kWh`, `eMail`).
-    let mut after_small = false;
-    let mut word = 0;
-    for letter in bare.chars() {
-        if letter.is_ascii_uppercase() && after_small && word > 1 {
+    let mut after_lowercase = false;
+    let mut word_length = 0;
+    for letter in unaccented.chars() {
+        if letter.is_ascii_uppercase() && after_lowercase && word_length > 1 {
             plain.push('_');
-            word = 0;
+            word_length = 0;
         }
 
-        after_small = letter.is_ascii_lowercase() || letter.is_ascii_digit();
-        word = if letter.is_ascii_alphanumeric() {
-            word + 1
+        after_lowercase = letter.is_ascii_lowercase() || letter.is_ascii_digit();
+        word_length = if letter.is_ascii_alphanumeric() {
+            word_length + 1
         } else {
             0
         };
         match letter.to_ascii_lowercase() {
-            small @ ('a'..='z' | '0'..='9') => plain.push(small),
+            lowercase @ ('a'..='z' | '0'..='9') => plain.push(lowercase),
             'ß' => plain.push_str("ss"),
             'æ' | 'Æ' => plain.push_str("ae"),
             'œ' | 'Œ' => plain.push_str("oe"),
             'ø' | 'Ø' => plain.push('o'),
             'ł' | 'Ł' => plain.push('l'),
             'đ' | 'Đ' => plain.push('d'),
-            kept if keep.contains(kept) => plain.push(kept),
+            allowed if keep.contains(allowed) => plain.push(allowed),
             _ if !plain.is_empty() && !plain.ends_with('_') => plain.push('_'),
             _ => {}
         }
@@ -76,11 +76,11 @@ pub(super) fn plain_name(foreign: &str, keep: &str) -> Option<String> {
 }
 
 /// Truncates `plain` if it is too long, and then appends a digest of the original name.
-pub(super) fn fitting(plain: String, made_from: &str) -> String {
+pub(super) fn fitting(plain: String, original: &str) -> String {
     if plain.len() <= FOREIGN_NAME_MAX_BYTES {
         return plain;
     }
-    let digits = digits_of(made_from);
+    let digits = digits_of(original);
     format!(
         "{}_{digits}",
         &plain[..FOREIGN_NAME_MAX_BYTES - digits.len() - 1]
@@ -124,7 +124,7 @@ impl<'s> Naming<'s> {
         Self {
             by_name: fields().map(|field| (field.name.as_str(), field)).collect(),
             by_other: fields()
-                .flat_map(|field| field.also.iter().map(move |other| (other.as_str(), field)))
+                .flat_map(|field| field.also.iter().map(move |alias| (alias.as_str(), field)))
                 .collect(),
         }
     }
@@ -138,10 +138,10 @@ impl<'s> Naming<'s> {
     pub(super) fn assign(&self, plain: &[String]) -> Vec<(FieldName, Option<&'s Field>)> {
         let mut taken: HashSet<String> = HashSet::new();
         let mut assigned: Vec<Option<(String, Option<&'s Field>)>> = vec![None; plain.len()];
-        for by in [&self.by_name, &self.by_other] {
+        for lookup in [&self.by_name, &self.by_other] {
             for (name, slot) in plain.iter().zip(&mut assigned) {
                 if slot.is_none()
-                    && let Some(field) = by.get(name.as_str())
+                    && let Some(field) = lookup.get(name.as_str())
                     && taken.insert(field.name.as_str().to_owned())
                 {
                     *slot = Some((field.name.as_str().to_owned(), Some(*field)));
@@ -245,6 +245,7 @@ impl Ids {
     }
 }
 
+/// The slug of the first of the schema's keys for which the record has all fields.
 fn named_by(schema: &Schema, fields: &[(FieldName, Value)]) -> Option<String> {
     schema.key.iter().find_map(|key| {
         let parts: Option<Vec<String>> = key
@@ -265,8 +266,8 @@ fn day_of(value: &Value) -> Option<String> {
         Value::Scalar(Scalar::Date(date)) => Some(date.to_string()),
         Value::Scalar(Scalar::Instant(moment)) => moment.to_string().get(..10).map(str::to_owned),
         Value::Scalar(Scalar::Text(text)) => {
-            let whole = Date::parse(text).is_some() || Moment::parse(text).is_some();
-            whole.then(|| text[..10].to_owned())
+            let is_date = Date::parse(text).is_some() || Moment::parse(text).is_some();
+            is_date.then(|| text[..10].to_owned())
         }
         _ => None,
     }

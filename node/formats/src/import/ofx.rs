@@ -53,26 +53,24 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
             "ACCTID" => account = text,
             "STMTTRN" => payments.push(payment(part, account, currency)),
             "STMTTRNP" => entries.skip(part.line(), Reason::Pending {}),
-            _ => entries.skip(
-                part.line(),
-                Reason::OtherThing {
-                    what: part.name().to_owned(),
-                },
-            ),
+            other => {
+                let what = other.to_owned();
+                entries.skip(part.line(), Reason::OtherThing { what });
+            }
         }
     }
 
     let payments = corrected(payments, &mut entries);
-    let unsigned = first_unsigned_debit(&payments);
-    let marks = |entry: &Entry| {
+    let unsigned_debit_line = first_unsigned_debit(&payments);
+    let keys_of = |entry: &Entry| {
         [
             entry.get("fitid"),
             format!("{} {}", entry.get("date"), entry.get("amount")),
         ]
     };
     let mut counts = HashMap::<String, usize>::new();
-    for mark in payments.iter().flat_map(marks) {
-        *counts.entry(mark).or_default() += 1;
+    for key in payments.iter().flat_map(keys_of) {
+        *counts.entry(key).or_default() += 1;
     }
 
     for mut entry in payments {
@@ -80,16 +78,16 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
         // An equal one then matches the payment, and a different one does not rule it out. Equal
         // payments of one day are numbered instead.
         let id = entry.get("fitid");
-        let stands_alone =
-            id.len() >= IDENTIFIER_MIN && marks(&entry).iter().all(|mark| counts[mark] == 1);
-        entry.given = stands_alone.then(|| (format!("fitid {}", id.replace(':', " ")), id));
+        let is_unique =
+            id.len() >= IDENTIFIER_MIN && keys_of(&entry).iter().all(|key| counts[key] == 1);
+        entry.given = is_unique.then(|| (format!("fitid {}", id.replace(':', " ")), id));
         entries.push(entry)?;
     }
 
     if let Some(line) = document.broken_at {
         entries.skip(line, Reason::CutOff {});
     }
-    let Some(line) = unsigned else {
+    let Some(line) = unsigned_debit_line else {
         return entries.finish(Format::Ofx);
     };
 
@@ -104,24 +102,20 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
 fn corrected(mut payments: Vec<Entry>, entries: &mut Entries) -> Vec<Entry> {
     let key = |entry: &Entry, field: &str| (entry.get("account"), entry.get(field));
     let is_correction = |entry: &Entry| !entry.get("correctfitid").is_empty();
-    let here: HashSet<_> = payments.iter().map(|entry| key(entry, "fitid")).collect();
+    let in_file: HashSet<_> = payments.iter().map(|entry| key(entry, "fitid")).collect();
     let corrections = payments.iter().filter(|entry| is_correction(entry));
-    let wrong: HashMap<_, _> = corrections
+    let corrected_by: HashMap<_, _> = corrections
         .map(|entry| (key(entry, "correctfitid"), entry.get("fitid")))
         .collect();
     payments.retain(|entry| {
-        let is_elsewhere = is_correction(entry) && !here.contains(&key(entry, "correctfitid"));
-        let is_replaced = wrong
+        let is_elsewhere = is_correction(entry) && !in_file.contains(&key(entry, "correctfitid"));
+        let is_replaced = corrected_by
             .get(&key(entry, "fitid"))
-            .is_some_and(|by| *by != entry.get("fitid") || !is_correction(entry));
+            .is_some_and(|correction| *correction != entry.get("fitid") || !is_correction(entry));
         let is_undone = is_replaced || entry.get("correctaction") == "DELETE";
         if is_elsewhere {
-            entries.skip(
-                entry.line(),
-                Reason::Corrects {
-                    identifier: entry.get("correctfitid"),
-                },
-            );
+            let identifier = entry.get("correctfitid");
+            entries.skip(entry.line(), Reason::Corrects { identifier });
         } else if is_undone {
             entries.skip(entry.line(), Reason::Undone {});
         }
@@ -158,10 +152,15 @@ fn sign_by_type(payment: &mut ImportItem) {
 
 fn payment(part: Tree<'_>, account: &str, currency: &str) -> Entry {
     let mut entry = Entry::on(part.line());
-    let own = part.text("CURRENCY/CURSYM");
-    entry
-        .text("account", account)
-        .text("currency", if own.is_empty() { currency } else { own });
+    let own_currency = part.text("CURRENCY/CURSYM");
+    entry.text("account", account).text(
+        "currency",
+        if own_currency.is_empty() {
+            currency
+        } else {
+            own_currency
+        },
+    );
     for leaf in part.leaves() {
         let text = leaf.text.trim();
         match leaf.name.as_str() {

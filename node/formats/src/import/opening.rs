@@ -28,12 +28,14 @@ pub static OPEN: Job = Job::new("open", OPENING, work);
 /// The largest JSON frame with a member's name, in which every byte may be escaped.
 const NOTE_MAX_BYTES: usize = 8 * MEMBER_NAME_MAX_BYTES;
 
+/// What the node asks the child to open.
 #[derive(Serialize, Deserialize)]
 struct Order {
     name: String,
     known_bytes: u64,
 }
 
+/// The child's first frame, which says what follows.
 #[derive(Serialize, Deserialize)]
 enum Look {
     Plain(Option<LooksLike>),
@@ -42,6 +44,7 @@ enum Look {
     Archive,
 }
 
+/// The frame that begins each member of an archive, with the member's name.
 #[derive(Serialize, Deserialize)]
 enum Entry {
     File(String),
@@ -74,6 +77,9 @@ impl Opener {
     ///
     /// Of a plain file without `size_bytes`, at most the first 128 KiB are read. In an mbox, the
     /// first `known_bytes` are skipped.
+    ///
+    /// # Errors
+    /// [`Stopped`] if the child can't start, exceeds a limit, or sends something malformed.
     pub fn open<F: Read + Seek>(
         &self,
         name: &str,
@@ -81,14 +87,12 @@ impl Opener {
         size_bytes: Option<u64>,
         known_bytes: u64,
     ) -> Result<Inside<F>, Stopped> {
-        receive(self.0.run(
-            &Order {
-                name: name.to_owned(),
-                known_bytes,
-            },
-            file,
-            size_bytes,
-        )?)
+        let request = Order {
+            name: name.to_owned(),
+            known_bytes,
+        };
+        let stream = self.0.run(&request, file, size_bytes)?;
+        receive(stream)
     }
 }
 
@@ -109,13 +113,13 @@ impl<F: Read + Seek> Iterator for Members<F> {
 
 /// Reads and validates a child's result for a file.
 pub fn receive<F: Read + Seek>(mut stream: Stream<F>) -> Result<Inside<F>, Stopped> {
-    let inside = match stream.json(NOTE_MAX_BYTES)? {
-        Look::Plain(what) => Inside::Plain(what),
+    let opened = match stream.json(NOTE_MAX_BYTES)? {
+        Look::Plain(looks_like) => Inside::Plain(looks_like),
         Look::Mail => Inside::Mail(receive_survey(&mut stream)?),
         Look::Condensed => Inside::Condensed(stream.bytes(FILE_MAX_BYTES)?),
         Look::Archive => return Ok(Inside::Archive(Members(Some(stream)))),
     };
-    stream.end().map(|()| inside)
+    stream.end().map(|()| opened)
 }
 
 fn receive_member(stream: &mut Stream<impl Read + Seek>) -> Result<Option<Member>, Stopped> {
@@ -131,7 +135,7 @@ fn receive_member(stream: &mut Stream<impl Read + Seek>) -> Result<Option<Member
             content: Err(LooksLike::Mail),
             mail: Some(receive_survey(stream)?),
         },
-        Some(Entry::LeftOut(name, why)) => Member::left_out(name, why),
+        Some(Entry::LeftOut(name, looks_like)) => Member::left_out(name, looks_like),
     };
     if member.name.len() > MEMBER_NAME_MAX_BYTES {
         Err(Stopped::Crashed)
@@ -166,8 +170,9 @@ fn work(parent: &Parent) -> io::Result<()> {
     let Order { name, known_bytes } = parent.order()?;
     let mut file = parent.file();
     let mut beginning = Vec::new();
-    let what = unreadable(&mut file, &name, &mut beginning);
-    if what == Some(LooksLike::Mail) {
+    let looks_like = unreadable(&mut file, &name, &mut beginning);
+
+    if looks_like == Some(LooksLike::Mail) {
         let start = &beginning[..beginning.len().min(SNIFF_MAX_BYTES)];
         if known_bytes > 0 && start.starts_with(b"From ") && mail::recognises(start) {
             file.seek(SeekFrom::Start(known_bytes))?;
@@ -178,18 +183,16 @@ fn work(parent: &Parent) -> io::Result<()> {
             return parent.send_json(&Look::Plain(Some(LooksLike::Damaged)));
         };
 
-        return parent
-            .send_json(&Look::Mail)
-            .and_then(|()| send_survey(parent, &survey));
+        parent.send_json(&Look::Mail)?;
+        return send_survey(parent, &survey);
     }
 
-    if what.is_none() && detect::is_health_export(&beginning, &name) {
+    if looks_like.is_none() && detect::is_health_export(&beginning, &name) {
         let Ok(bytes) = health::condense(&mut beginning.chain(file)) else {
             return parent.send_json(&Look::Plain(Some(LooksLike::Damaged)));
         };
-        return parent
-            .send_json(&Look::Condensed)
-            .and_then(|()| parent.send(&bytes));
+        parent.send_json(&Look::Condensed)?;
+        return parent.send(&bytes);
     }
 
     match parent.size_bytes() {
@@ -211,43 +214,37 @@ fn work(parent: &Parent) -> io::Result<()> {
         }
         None => {}
     }
-    parent.send_json(&Look::Plain(what))
+    parent.send_json(&Look::Plain(looks_like))
 }
 
-fn send_member(
-    parent: &Parent,
-    Member {
-        mut name,
-        content,
-        mail,
-    }: Member,
-) -> io::Result<()> {
+fn send_member(parent: &Parent, member: Member) -> io::Result<()> {
     // Shorten a long name from the front, since its end says more than its folders.
-    name.drain(..name.ceil_char_boundary(name.len().saturating_sub(MEMBER_NAME_MAX_BYTES)));
-    match (mail, content) {
-        (Some(survey), _) => parent
-            .send_json(&Entry::Mail(name))
-            .and_then(|()| send_survey(parent, &survey)),
-        (None, Ok(bytes)) => parent
-            .send_json(&Entry::File(name))
-            .and_then(|()| parent.send(&bytes)),
-        (None, Err(why)) => parent.send_json(&Entry::LeftOut(name, why)),
+    let mut name = member.name;
+    let excess = name.len().saturating_sub(MEMBER_NAME_MAX_BYTES);
+    name.drain(..name.ceil_char_boundary(excess));
+
+    match (member.mail, member.content) {
+        (Some(survey), _) => {
+            parent.send_json(&Entry::Mail(name))?;
+            send_survey(parent, &survey)
+        }
+        (None, Ok(bytes)) => {
+            parent.send_json(&Entry::File(name))?;
+            parent.send(&bytes)
+        }
+        (None, Err(looks_like)) => parent.send_json(&Entry::LeftOut(name, looks_like)),
     }
 }
 
-fn send_survey(
-    parent: &Parent,
-    Survey {
-        mails,
-        senders,
-        people,
-    }: &Survey,
-) -> io::Result<()> {
-    parent.send_json(&(mails, senders.len(), people.len()))?;
-    senders
-        .values()
-        .try_for_each(|sender| parent.send_json(sender))?;
-    people.iter().try_for_each(|name| parent.send_json(name))
+fn send_survey(parent: &Parent, survey: &Survey) -> io::Result<()> {
+    parent.send_json(&(survey.mails, survey.senders.len(), survey.people.len()))?;
+    for sender in survey.senders.values() {
+        parent.send_json(sender)?;
+    }
+    for name in &survey.people {
+        parent.send_json(name)?;
+    }
+    Ok(())
 }
 
 #[cfg(test)]

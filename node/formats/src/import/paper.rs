@@ -148,14 +148,16 @@ pub fn guess(text: &str) -> Reading {
 }
 
 impl Paper {
-    fn of(bytes: &[u8], name: &str, last: Option<(Format, Reading)>) -> Option<Self> {
+    /// Describes a file by what was `parsed` from it. A PDF is a paper even if nothing was, but any
+    /// other file must be an invoice.
+    fn of(bytes: &[u8], name: &str, parsed: Option<(Format, Reading)>) -> Option<Self> {
         let (format, reading) = if is_pdf(bytes) {
             (
                 Format::Pdf,
-                last.map(|(_, reading)| reading).unwrap_or_default(),
+                parsed.map(|(_, reading)| reading).unwrap_or_default(),
             )
         } else {
-            last.filter(|(format, _)| matches!(format, Format::Cii | Format::Ubl))?
+            parsed.filter(|(format, _)| matches!(format, Format::Cii | Format::Ubl))?
         };
         let file_name = label(&plain(name.rsplit(['/', '\\']).next().unwrap_or_default()));
 
@@ -213,7 +215,7 @@ impl Paper {
     }
 
     fn title(&self) -> String {
-        let named: Vec<_> = [&self.reading.author, &self.reading.reference]
+        let parts: Vec<_> = [&self.reading.author, &self.reading.reference]
             .into_iter()
             .flatten()
             .cloned()
@@ -221,10 +223,10 @@ impl Paper {
         let stem = Path::new(&self.file_name)
             .file_stem()
             .and_then(|stem| stem.to_str());
-        if named.is_empty() {
+        if parts.is_empty() {
             stem.unwrap_or(&self.original[..ID_DIGITS]).to_owned()
         } else {
-            plain(&named.join(" "))
+            plain(&parts.join(" "))
         }
     }
 }
@@ -233,67 +235,59 @@ impl Reading {
     /// The fields of a record with these values and this title.
     #[must_use]
     pub fn fields(&self, title: &str) -> Vec<(FieldName, Value)> {
-        let word = |word: &Option<String>| text(word.as_deref()?);
+        let optional_text = |value: &Option<String>| text(value.as_deref()?);
         let day = |day: Option<Date>| day.map(|day| Value::Scalar(Scalar::Date(day)));
         let money =
             |amount: Option<Decimal>| amount.map(|amount| Value::Scalar(Scalar::Decimal(amount)));
-        let discounts = self
-            .discounts
-            .iter()
-            .map(|(until, amount)| (until.to_string(), Scalar::Decimal(*amount)));
-        let said = [
+        let direct_debit = self
+            .direct_debit
+            .then_some(Value::Scalar(Scalar::Boolean(true)));
+        let values = [
             ("category", text(self.category.as_str())),
-            ("author", word(&self.author)),
-            ("reference", word(&self.reference)),
-            ("refers_to", word(&self.refers_to)),
+            ("author", optional_text(&self.author)),
+            ("reference", optional_text(&self.reference)),
+            ("refers_to", optional_text(&self.refers_to)),
             ("date", day(self.date)),
             ("due", day(self.due)),
             ("amount", money(self.amount)),
             ("payable", money(self.payable)),
             ("former_amount", money(self.former_amount)),
-            ("currency", word(&self.currency)),
-            ("iban", word(&self.iban)),
-            (
-                "direct_debit",
-                self.direct_debit
-                    .then_some(Value::Scalar(Scalar::Boolean(true))),
-            ),
+            ("currency", optional_text(&self.currency)),
+            ("iban", optional_text(&self.iban)),
+            ("direct_debit", direct_debit),
         ];
 
-        let is_guessed =
-            |name| !self.is_exact || (self.is_sign_guessed && matches!(name, "amount" | "payable"));
         let has_values = self.category != Category::Other || self.amount.is_some();
-        let guessed = said
+        let mut guessed = Vec::new();
+        for (name, value) in &values {
+            let has_guessed_sign = self.is_sign_guessed && matches!(*name, "amount" | "payable");
+            if has_values && value.is_some() && (!self.is_exact || has_guessed_sign) {
+                guessed.push(Scalar::Text((*name).to_owned()));
+            }
+        }
+        let guessed = (!guessed.is_empty()).then_some(Value::List(guessed));
+
+        let discounts = self
+            .discounts
             .iter()
-            .filter(|(name, value)| has_values && value.is_some() && is_guessed(*name));
-        let guessed = Vec::from_iter(guessed.map(|(name, _)| Scalar::Text((*name).to_owned())));
+            .map(|(until, amount)| (until.to_string(), Scalar::Decimal(*amount)));
+        let discounts = (!self.discounts.is_empty()).then(|| Value::Map(discounts.collect()));
         let others = [
-            (
-                "subtype",
-                self.subtype.and_then(|subtype| text(subtype.as_str())),
-            ),
-            (
-                "discounts",
-                (!self.discounts.is_empty()).then(|| Value::Map(discounts.collect())),
-            ),
+            ("subtype", self.subtype.map(Subtype::as_str).and_then(text)),
+            ("discounts", discounts),
             ("title", text(title)),
             ("text", text(&self.text)),
-            (
-                "guessed",
-                (!guessed.is_empty()).then_some(Value::List(guessed)),
-            ),
+            ("guessed", guessed),
         ];
-        named(said).chain(named(others)).collect()
+        named(values).chain(named(others)).collect()
     }
 
     /// Notes a discount of so many per cent of `base`, for a payment until this day.
     fn add_discount(&mut self, percent: Decimal, base: Decimal, until: Date) -> Option<()> {
-        const UNITS_A_CENT: i128 = 1_000_000 * 1_000_000;
-        let cents = percent
-            .millionths()?
-            .checked_mul(base.millionths()?)?
-            .checked_add(UNITS_A_CENT / 2)?
-            / UNITS_A_CENT;
+        // Both factors are in millionths, and a per cent of a unit is a cent.
+        const PRODUCT_PER_CENT: i128 = 1_000_000 * 1_000_000;
+        let product = percent.millionths()?.checked_mul(base.millionths()?)?;
+        let cents = product.checked_add(PRODUCT_PER_CENT / 2)? / PRODUCT_PER_CENT;
         if cents > 0 {
             self.discounts.push((until, Decimal::new(cents, 2)));
         }
@@ -303,12 +297,9 @@ impl Reading {
     /// The day that is so many days after its date.
     fn days_later(&self, days: &str) -> Option<Date> {
         let date: jiff::civil::Date = self.date?.to_string().parse().ok()?;
-        Date::parse(
-            &date
-                .checked_add(jiff::Span::new().days(days.trim().parse::<u8>().ok()?))
-                .ok()?
-                .to_string(),
-        )
+        let days = days.trim().parse::<u8>().ok()?;
+        let later = date.checked_add(jiff::Span::new().days(days)).ok()?;
+        Date::parse(&later.to_string())
     }
 
     /// This reading without the values that are out of bounds or malformed.
@@ -320,41 +311,42 @@ impl Reading {
         if self.category == Category::Other && self.subtype != Some(Subtype::PriceNotice) {
             return Self {
                 text,
-                subtype: self.subtype.filter(|it| *it == Subtype::Unread),
+                subtype: self.subtype.filter(|subtype| *subtype == Subtype::Unread),
                 ..Self::default()
             };
         }
 
-        let short =
+        let shorten =
             |text: String| Some(label(plain_lines(&text).trim())).filter(|text| !text.is_empty());
-        let day = |day: &Date| Value::Scalar(Scalar::Date(*day)).checked().is_ok();
+        let is_valid_day =
+            |is_valid_day: &Date| Value::Scalar(Scalar::Date(*is_valid_day)).checked().is_ok();
 
         // No sum of amounts below 10^15 overflows.
-        let money = |amount: &Decimal| {
+        let is_valid_amount = |amount: &Decimal| {
             amount
                 .millionths()
                 .is_some_and(|size| size.unsigned_abs() < 10_u128.pow(21))
         };
         self.discounts
-            .retain(|(until, amount)| day(until) && money(amount));
+            .retain(|(until, amount)| is_valid_day(until) && is_valid_amount(amount));
         self.discounts.sort_by_key(|(until, _)| *until);
         self.discounts.dedup_by_key(|(until, _)| *until);
         self.discounts.truncate(DISCOUNTS_MAX);
 
         Self {
-            author: self.author.and_then(short),
-            refers_to: self.refers_to.as_deref().map(plain).and_then(short),
-            former_amount: self.former_amount.filter(money),
-            reference: self.reference.as_deref().map(plain).and_then(short),
-            date: self.date.filter(day),
-            due: self.due.filter(day),
-            amount: self.amount.filter(money),
-            payable: self.payable.filter(money),
+            author: self.author.and_then(shorten),
+            refers_to: self.refers_to.as_deref().map(plain).and_then(shorten),
+            former_amount: self.former_amount.filter(is_valid_amount),
+            reference: self.reference.as_deref().map(plain).and_then(shorten),
+            date: self.date.filter(is_valid_day),
+            due: self.due.filter(is_valid_day),
+            amount: self.amount.filter(is_valid_amount),
+            payable: self.payable.filter(is_valid_amount),
             currency: self.currency.filter(|currency| is_code(currency)),
             iban: self
                 .iban
                 .as_deref()
-                .and_then(|all| iban::list(all.split(','))),
+                .and_then(|ibans| iban::list(ibans.split(','))),
             text,
             ..self
         }
@@ -365,6 +357,7 @@ fn text(text: &str) -> Option<Value> {
     (!text.is_empty()).then(|| Value::text(text))
 }
 
+/// The fields that have a value.
 fn named<const N: usize>(
     fields: [(&str, Option<Value>); N],
 ) -> impl Iterator<Item = (FieldName, Value)> {
@@ -444,11 +437,13 @@ fn imported(bytes: &[u8], paper: Option<Paper>) -> Result<Encoded, ImportError> 
     })
 }
 
-/// Calls `found` each time that more of the file is known.
-fn parse(bytes: &[u8], found: &mut dyn FnMut(Format, Reading)) {
+/// Calls `on_progress` each time that more of the file is known.
+fn parse(bytes: &[u8], on_progress: &mut dyn FnMut(Format, Reading)) {
     if let Some(bytes) = pdf_within(bytes) {
-        pdf::read(bytes, &mut |reading| found(Format::Pdf, reading.checked()));
+        pdf::read(bytes, &mut |reading| {
+            on_progress(Format::Pdf, reading.checked())
+        });
     } else if let Some((format, reading)) = invoice::read(bytes) {
-        found(format, reading.checked());
+        on_progress(format, reading.checked());
     }
 }

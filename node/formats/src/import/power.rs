@@ -8,6 +8,7 @@ use jiff::{SignedDuration, Timestamp, civil::DateTime, tz::TimeZone};
 
 use super::csv::entries::Entry;
 
+/// Converts the local times of one file to moments.
 pub(super) struct FrenchClock {
     zone: TimeZone,
     seen: HashSet<Timestamp>,
@@ -48,23 +49,15 @@ impl FrenchClock {
         watts: i64,
     ) -> Entry {
         let moment = |at: Timestamp| Moment::from_micros(at.as_microsecond());
-        let mut entry = electricity(
-            line,
-            Date::parse(&self.zone.to_datetime(start).date().to_string()),
-        );
+        let day = Date::parse(&self.zone.to_datetime(start).date().to_string());
+        let end = start.checked_add(SignedDuration::from_mins(minutes)).ok();
+        let energy = power.and_then(|power| kilowatt_hours(power, watts * minutes));
+
+        let mut entry = electricity(line, day);
         entry
             .moment("from", moment(start))
-            .moment(
-                "to",
-                start
-                    .checked_add(SignedDuration::from_mins(minutes))
-                    .ok()
-                    .and_then(moment),
-            )
-            .number(
-                "amount",
-                power.and_then(|power| kilowatt_hours(power, watts * minutes)),
-            );
+            .moment("to", end.and_then(moment))
+            .number("amount", energy);
         entry
     }
 }
@@ -86,16 +79,10 @@ fn kilowatt_hours(power: Decimal, watt_minutes: i64) -> Option<Decimal> {
     let places = text
         .split_once('.')
         .map_or(0, |(_, fraction)| fraction.len());
-    let millionths = text
-        .replace('.', "")
-        .parse::<i128>()
-        .ok()?
-        .checked_mul(i128::from(watt_minutes) * 1_000)?
-        / 60;
-    Some(Decimal::new(
-        millionths,
-        u8::try_from(places + 6).ok().filter(|scale| *scale < 30)?,
-    ))
+    let coefficient = text.replace('.', "").parse::<i128>().ok()?;
+    let millionths = coefficient.checked_mul(i128::from(watt_minutes) * 1_000)? / 60;
+    let scale = u8::try_from(places + 6).ok()?;
+    (scale < 30).then(|| Decimal::new(millionths, scale))
 }
 
 /// Parses `25/10/2026 02:30:00`, or the same time as a spreadsheet's date.

@@ -85,17 +85,17 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
             "counterparty_account",
             payment.other_account().unwrap_or_default(),
         );
-        let mut split = 0;
-        let mut of_split = Vec::new();
 
+        let mut split = 0;
+        let mut letters_in_split = Vec::new();
         for (letter, text) in payment.parts {
             // A split without a category has no `S`, so it begins where a letter repeats.
             if matches!(letter, "S" | "E" | "$") {
-                if letter == "S" || split == 0 || of_split.contains(&letter) {
+                if letter == "S" || split == 0 || letters_in_split.contains(&letter) {
                     split += 1;
-                    of_split = Vec::new();
+                    letters_in_split.clear();
                 }
-                of_split.push(letter);
+                letters_in_split.push(letter);
             }
             match letter {
                 "D" | "T" | "U" => continue,
@@ -127,26 +127,22 @@ fn payments<'t>(text: &'t str, entries: &mut Entries) -> Vec<Payment<'t>> {
                 payments.extend(open.take());
                 section = name.to_lowercase();
                 if section.starts_with("type:") && !PAYMENTS.contains(&section.as_str()) {
-                    entries.skip(
-                        line,
-                        Reason::OtherThing {
-                            what: name.to_owned(),
-                        },
-                    );
+                    let what = name.to_owned();
+                    entries.skip(line, Reason::OtherThing { what });
                 }
             }
             Some(("^", _)) => payments.extend(open.take()),
             Some(("N", name)) if section == "account" => account = name,
-            Some(part) if PAYMENTS.contains(&section.as_str()) => {
+            Some((letter, value)) if PAYMENTS.contains(&section.as_str()) => {
                 let payment = open.get_or_insert_with(|| Payment {
                     line,
                     account,
                     parts: Vec::new(),
                 });
-                if part.0 == "T" && payment.part("T").is_some() {
+                if letter == "T" && payment.part("T").is_some() {
                     payments.push(payment.end_early(line));
                 }
-                payment.parts.push(part);
+                payment.parts.push((letter, value));
             }
             _ => {}
         }
@@ -159,10 +155,10 @@ fn payments<'t>(text: &'t str, entries: &mut Entries) -> Vec<Payment<'t>> {
 }
 
 impl<'t> Payment<'t> {
-    fn part(&self, wanted: &str) -> Option<&'t str> {
+    fn part(&self, code: &str) -> Option<&'t str> {
         self.parts
             .iter()
-            .find(|(letter, _)| *letter == wanted)
+            .find(|(letter, _)| *letter == code)
             .map(|(_, text)| text.trim())
     }
 
@@ -182,7 +178,7 @@ impl<'t> Payment<'t> {
             .iter()
             .enumerate()
             .filter(|(_, (letter, _))| *letter == "D");
-        let second = days.nth(1).map_or(self.parts.len(), |(at, _)| at);
+        let second = days.nth(1).map_or(self.parts.len(), |(index, _)| index);
         let next = Self {
             line,
             account: self.account,
@@ -196,21 +192,16 @@ impl<'t> Payment<'t> {
     fn other_account(&self) -> Option<&'t str> {
         let (name, _) = self.part("L")?.strip_prefix('[')?.split_once(']')?;
         // The `L` of a split payment only repeats its first part.
-        (self
-            .parts
-            .iter()
-            .filter(|(letter, _)| *letter == "$")
-            .count()
-            < 2)
-        .then_some(name)
+        let splits = self.parts.iter().filter(|(letter, _)| *letter == "$");
+        (splits.count() < 2).then_some(name)
     }
 
     /// Whether it is named as an opening balance, or is a transfer from the account to itself.
     fn is_opening_balance(&self) -> bool {
-        let is_called_so = self
+        let has_such_name = self
             .part("P")
             .is_some_and(|payee| OPENINGS.contains(&payee.to_lowercase().as_str()));
-        is_called_so
+        has_such_name
             || self
                 .other_account()
                 .is_some_and(|other| other == self.account.trim())

@@ -293,7 +293,8 @@ impl JsonFault {
         self.into()
     }
 
-    pub(super) fn of(sentence: &str) -> Self {
+    /// Classifies an error message of `serde_json`.
+    pub(super) fn of(message: &str) -> Self {
         const BEGINNINGS: [(&str, JsonFault); 14] = [
             ("expected value", JsonFault::Value),
             ("expected ident", JsonFault::Value),
@@ -312,7 +313,7 @@ impl JsonFault {
         ];
         BEGINNINGS
             .iter()
-            .find(|(begins, _)| sentence.starts_with(begins))
+            .find(|(beginning, _)| message.starts_with(beginning))
             .map_or(Self::Other, |(_, fault)| *fault)
     }
 }

@@ -43,6 +43,7 @@ impl Records {
         self.rows.push(&self.scratch);
     }
 
+    /// Removes a record and returns it. Later records move up.
     pub fn remove(&mut self, index: usize) -> ImportItem {
         let item = self.get(index);
         self.rows.places.remove(index);
@@ -62,20 +63,20 @@ impl Records {
 
     /// Keeps the records for whose kind and subject `keep` holds.
     pub fn retain(&mut self, keep: impl Fn(&str, Option<&str>) -> bool) {
-        let kept: Vec<bool> = self
+        let mask: Vec<bool> = self
             .labels()
             .map(|label| keep(&label.kind, label.about.as_deref()))
             .collect();
-        self.retain_where(&kept);
+        self.retain_where(&mask);
     }
 
     /// Keeps the records for which `keep` holds. It decodes each, so it is slower than
     /// [`Self::retain`].
     pub fn retain_items(&mut self, keep: impl Fn(&ImportItem) -> bool) {
-        let kept: Vec<bool> = (0..self.len())
+        let mask: Vec<bool> = (0..self.len())
             .map(|index| keep(&self.get(index)))
             .collect();
-        self.retain_where(&kept);
+        self.retain_where(&mask);
     }
 
     /// Keeps only the last of the records with the same kind, subject and identifier. For example,
@@ -90,21 +91,20 @@ impl Records {
             .map(|(index, label)| (hasher.hash_one(label), index))
             .collect();
         hashed.sort_unstable();
-        let mut kept = vec![true; self.len()];
+        let mut mask = vec![true; self.len()];
 
-        for alike in hashed.chunk_by(|one, other| one.0 == other.0) {
-            for (place, (_, index)) in alike.iter().enumerate() {
-                kept[*index] = alike[place + 1..]
-                    .iter()
-                    .all(|(_, later)| self.label(*later) != self.label(*index));
+        for same_hash in hashed.chunk_by(|(hash, _), (next_hash, _)| hash == next_hash) {
+            for (position, (_, index)) in same_hash.iter().enumerate() {
+                let mut later = same_hash[position + 1..].iter();
+                mask[*index] = later.all(|(_, later)| self.label(*later) != self.label(*index));
             }
         }
-        self.retain_where(&kept);
+        self.retain_where(&mask);
     }
 
-    fn retain_where(&mut self, kept: &[bool]) {
-        let mut kept = kept.iter();
-        self.rows.places.retain(|_| kept.next() == Some(&true));
+    fn retain_where(&mut self, mask: &[bool]) {
+        let mut mask = mask.iter();
+        self.rows.places.retain(|_| mask.next() == Some(&true));
     }
 
     #[must_use]
@@ -117,6 +117,7 @@ impl Records {
         self.len() == 0
     }
 
+    /// Decodes a record.
     #[must_use]
     pub fn get(&self, index: usize) -> ImportItem {
         let mut bytes = self.rows.get(index);
@@ -127,8 +128,8 @@ impl Records {
         }
     }
 
-    /// What identifies some records. That includes the fields only of one that is about somebody,
-    /// who may have a number there.
+    /// Decodes some records without their fields. A record that is about somebody keeps them, since
+    /// that person may have a number there.
     #[must_use]
     pub fn heads(&self, indexes: Range<usize>) -> Vec<ImportItem> {
         let head = |index| {
@@ -188,7 +189,9 @@ impl Records {
 
 impl Extend<ImportItem> for Records {
     fn extend<I: IntoIterator<Item = ImportItem>>(&mut self, items: I) {
-        items.into_iter().for_each(|item| self.push(&item));
+        for item in items {
+            self.push(&item);
+        }
     }
 }
 

@@ -25,27 +25,26 @@ pub(super) fn is_reference(text: &str) -> bool {
 /// Adds the `bank_reference` to each payment's identity, unless it would match another payment of
 /// the file too.
 pub(super) fn identify(payments: &mut Records, differing: Differing) {
-    let marks: Vec<_> = payments.iter().map(|payment| marks_of(&payment)).collect();
+    let keys: Vec<_> = payments.iter().map(|payment| marks_of(&payment)).collect();
     let mut counts = HashMap::<&str, usize>::new();
-    for mark in marks.iter().flatten() {
-        *counts.entry(mark).or_default() += 1;
+    for key in keys.iter().flatten() {
+        *counts.entry(key).or_default() += 1;
     }
 
     payments.edit(|index, payment| {
-        let own: Vec<String> = marks[index]
+        let unique: Vec<String> = keys[index]
             .iter()
-            .filter(|mark| counts[mark.as_str()] == 1)
+            .filter(|key| counts[key.as_str()] == 1)
             .cloned()
             .collect();
         if differing == Differing::TwoPayments {
-            payment.identity.given = own.first().map(|mark| format!("notice:{mark}"));
+            payment.identity.given = unique.first().map(|key| format!("notice:{key}"));
         }
-        payment.identity.likely.splice(..0, own);
+        payment.identity.likely.splice(..0, unique);
     });
 }
 
-/// One mark for the booking day and one for the value date, since a notice may have only the
-/// second.
+/// One key for the booking day and one for the value date, since a notice may have only the second.
 fn marks_of(payment: &ImportItem) -> BTreeSet<String> {
     let text = |name| text_of(&payment.fields, name);
     let Some(reference) = text("bank_reference").filter(|text| is_reference(text)) else {

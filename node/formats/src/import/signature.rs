@@ -2,6 +2,7 @@
 
 use super::{LooksLike, limits::SNIFF_MAX_BYTES, text};
 
+/// What a file is, if it is empty or binary.
 pub(super) fn signature(bytes: &[u8]) -> Option<LooksLike> {
     const KNOWN: [(&[u8], LooksLike); 8] = [
         (b"%PDF", LooksLike::Pdf),
@@ -17,11 +18,11 @@ pub(super) fn signature(bytes: &[u8]) -> Option<LooksLike> {
     if bytes.iter().all(u8::is_ascii_whitespace) {
         return Some(LooksLike::Empty);
     }
-    if let Some((_, what)) = KNOWN.iter().find(|(magic, _)| bytes.starts_with(magic)) {
-        return Some(*what);
+    if let Some((_, looks_like)) = KNOWN.iter().find(|(magic, _)| bytes.starts_with(magic)) {
+        return Some(*looks_like);
     }
 
-    let utf_16 = !text::encoding(bytes).0.is_ascii_compatible();
+    let is_utf_16 = !text::encoding(bytes).0.is_ascii_compatible();
     let head = &bytes[..bytes.len().min(SNIFF_MAX_BYTES)];
-    (!utf_16 && head.contains(&0)).then_some(LooksLike::Binary)
+    (!is_utf_16 && head.contains(&0)).then_some(LooksLike::Binary)
 }

@@ -48,19 +48,20 @@ pub(super) fn encoding(bytes: &[u8]) -> (&'static Encoding, usize) {
 /// Whether this is UTF-8, apart from a few invalid bytes. Other encodings rarely contain a valid
 /// sequence by chance.
 fn is_utf_8(bytes: &[u8]) -> bool {
-    let mut letters = 0_usize;
-    let mut broken = 0_usize;
+    let mut valid_sequences = 0_usize;
+    let mut invalid_sequences = 0_usize;
     for chunk in bytes.utf8_chunks() {
-        broken += usize::from(!chunk.invalid().is_empty());
-        letters += chunk.valid().bytes().filter(|byte| *byte >= 0xC0).count();
+        invalid_sequences += usize::from(!chunk.invalid().is_empty());
+        valid_sequences += chunk.valid().bytes().filter(|byte| *byte >= 0xC0).count();
     }
-    broken == 0 || letters > broken
+    invalid_sequences == 0 || valid_sequences > invalid_sequences
 }
 
+/// Decodes a file, and returns its encoding too. Invalid bytes become U+FFFD.
 pub(super) fn decode(bytes: &[u8]) -> (Cow<'_, str>, &'static Encoding) {
-    let (encoding, mark) = encoding(bytes);
+    let (encoding, bom_length) = encoding(bytes);
     (
-        encoding.decode_without_bom_handling(&bytes[mark..]).0,
+        encoding.decode_without_bom_handling(&bytes[bom_length..]).0,
         encoding,
     )
 }

@@ -38,7 +38,7 @@ use encoding_rs::Encoding;
 
 use self::{
     cards::{Card, Cards, Piece, begins_card},
-    property::{Content as Held, OMITTED_YEAR, Property, soft_breaks},
+    property::{Content, OMITTED_YEAR, Property, soft_breaks},
 };
 use super::{
     Collected, Encoded, Format, Hints, ImportError, Notes, Position, Reason,
@@ -71,13 +71,12 @@ pub(super) fn recognises(text: &str) -> bool {
 }
 
 pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportError> {
-    let kind = hints.kind;
-    let (encoding, mark) = text::encoding(bytes);
+    let (encoding, bom_length) = text::encoding(bytes);
     let decoded;
     let body = if encoding.is_ascii_compatible() {
-        &bytes[mark..]
+        &bytes[bom_length..]
     } else {
-        decoded = encoding.decode_without_bom_handling(&bytes[mark..]).0;
+        decoded = encoding.decode_without_bom_handling(&bytes[bom_length..]).0;
         decoded.as_bytes()
     };
 
@@ -93,14 +92,15 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportErr
         &with_feeds
     };
 
-    let kind = kind
+    let kind = hints
+        .kind
         .cloned()
         .unwrap_or_else(|| Kind::parse("contact").expect("a name"));
     let mut collected = Collected::of(bytes);
     let mut drafts = Drafts::of(&kind);
     for piece in Cards::new(body) {
         match piece {
-            Piece::Broken { line, why } => collected.skip(Position::Line(line), why),
+            Piece::Broken { line, why: reason } => collected.skip(Position::Line(line), reason),
             Piece::Card(card) => match record(&card, Schema::of(&kind), encoding, &mut collected) {
                 Some(draft) => drafts.push(draft)?,
                 None => collected.skip(Position::Line(card.line), Reason::EmptyCard {}),
@@ -126,19 +126,26 @@ fn record(
     encoding: &'static Encoding,
     collected: &mut Collected,
 ) -> Option<Draft> {
-    let breaks = card.lines.iter().map(|line| soft_breaks(line.raw));
-    let (all, indented) = breaks.fold((0, 0), |sum, more| (sum.0 + more.0, sum.1 + more.1));
+    let mut breaks = 0;
+    let mut indented_breaks = 0;
+    for line in &card.lines {
+        let (all, indented) = soft_breaks(line.raw);
+        breaks += all;
+        indented_breaks += indented;
+    }
+    let indents_soft_breaks = indented_breaks == breaks;
+
     let mut properties = Vec::with_capacity(card.lines.len());
     for line in &card.lines {
-        let place = Position::Line(line.number);
+        let position = Position::Line(line.number);
         if line.raw.len() > PROPERTY_MAX_BYTES {
             let bytes = line.raw.len() as u64;
             let most = PROPERTY_MAX_BYTES as u64;
-            collected.skip(place, Reason::PropertyTooLarge { bytes, most });
-        } else if let Some(property) = Property::read(line.raw, encoding, indented == all) {
-            properties.push((place, property));
+            collected.skip(position, Reason::PropertyTooLarge { bytes, most });
+        } else if let Some(property) = Property::read(line.raw, encoding, indents_soft_breaks) {
+            properties.push((position, property));
         } else {
-            collected.skip(place, Reason::NoColon {});
+            collected.skip(position, Reason::NoColon {});
         }
     }
 
@@ -147,41 +154,37 @@ fn record(
         .find(|(_, property)| property.name == "VERSION")
         .map(|(_, version)| version.text());
     let version = version.filter(|version| matches!(version.as_str(), "2.1" | "3.0" | "4.0"));
-    let mut reading = Reading {
+    let mut builder = Reading {
         schema,
         fields: Vec::new(),
         labels: labels(&mut properties),
         ..Reading::default()
     };
 
-    for (place, property) in properties {
-        let Some(held) = property.content(version.as_deref()) else {
-            collected.skip(
-                place,
-                Reason::Unreadable {
-                    property: property.name,
-                },
-            );
+    for (position, property) in properties {
+        let Some(content) = property.content(version.as_deref()) else {
+            let property = property.name;
+            collected.skip(position, Reason::Unreadable { property });
             continue;
         };
-        for (name, value) in reading.fields_of(&property, held) {
-            let full = reading.fields.len() >= FIELDS_PER_RECORD_MAX;
-            if full {
+        for (name, value) in builder.fields_of(&property, content) {
+            let is_full = builder.fields.len() >= FIELDS_PER_RECORD_MAX;
+            if is_full {
                 let property = property.name;
                 let most = FIELDS_PER_RECORD_MAX as u64;
-                collected.skip(place, Reason::RecordFull { property, most });
+                collected.skip(position, Reason::RecordFull { property, most });
                 break;
             }
 
-            match collected.checked(value, &place, &property.name) {
-                Some(value) => reading.fields.push((name, value)),
+            match collected.checked(value, &position, &property.name) {
+                Some(value) => builder.fields.push((name, value)),
                 None => break,
             }
         }
     }
 
-    reading.name_from_parts();
-    let fields = reading.fields;
+    builder.name_from_parts();
+    let fields = builder.fields;
     if fields
         .iter()
         .all(|(name, _)| name.as_str() == "vcard_version")
@@ -189,9 +192,9 @@ fn record(
         return None;
     }
 
-    let given = text_of(&fields, "uid").map(|text| uid(&text));
+    let source_id = text_of(&fields, "uid").map(|text| uid(&text));
     Some(Draft {
-        given,
+        given: source_id,
         number: None,
         content: content_of(&fields),
         place: Position::Line(card.line),
@@ -211,7 +214,7 @@ fn labels(properties: &mut Vec<(Position, Property)>) -> HashMap<String, String>
     let mut labels = HashMap::new();
     properties.retain(|(_, property)| match &property.group {
         Some(group) if is_label(property) && groups.contains(group) => {
-            let Some(Held::Text(text)) = property.content(None) else {
+            let Some(Content::Text(text)) = property.content(None) else {
                 return true;
             };
 
@@ -231,6 +234,7 @@ fn labels(properties: &mut Vec<(Position, Property)>) -> HashMap<String, String>
     labels
 }
 
+/// The fields of one card, while its properties are converted.
 #[derive(Default)]
 struct Reading {
     schema: Option<&'static Schema>,
@@ -243,12 +247,13 @@ struct Reading {
 }
 
 impl Reading {
-    fn fields_of(&mut self, property: &Property, held: Held) -> Vec<(FieldName, Value)> {
-        let known = known(&property.name);
-        let base = known.map_or_else(|| self.own_name(&property.name), str::to_owned);
-        let held = without_omitted_year(property, held);
-        let is_bytes = matches!(held, Held::Bytes { .. });
-        let mut fields = values(&property.name, &base, held);
+    /// Converts a property to its fields, whose names get the first number that is free.
+    fn fields_of(&mut self, property: &Property, content: Content) -> Vec<(FieldName, Value)> {
+        let known_name = known(&property.name);
+        let base = known_name.map_or_else(|| self.own_name(&property.name), str::to_owned);
+        let content = without_omitted_year(property, content);
+        let is_bytes = matches!(content, Content::Bytes { .. });
+        let mut fields = values(&property.name, &base, content);
         if fields.is_empty() {
             return Vec::new();
         }
@@ -269,32 +274,39 @@ impl Reading {
             label.retain(|word| word != "pref");
         }
 
-        label.extend(
-            property
-                .group
-                .as_ref()
-                .and_then(|group| self.labels.get(group))
-                .cloned(),
-        );
+        if let Some(group) = &property.group
+            && let Some(group_label) = self.labels.get(group)
+        {
+            label.push(group_label.clone());
+        }
         if !label.is_empty() {
             fields.push((format!("{base}.label"), Value::text(label.join(", "))));
         }
 
-        if let Some(whole) = property.parameter("LABEL") {
-            let whole = whole
+        if let Some(address_label) = property.parameter("LABEL") {
+            let address_label = address_label
                 .replace("^n", "\n")
                 .replace("\\n", "\n")
                 .replace("^'", "\"")
                 .replace("^^", "^");
-            fields.push(("label".to_owned(), Value::text(whole)));
+            fields.push(("label".to_owned(), Value::text(address_label)));
         }
 
         let rest = property.rest();
-        if rest != property.name || (known.is_none() && property.name.to_ascii_lowercase() != base)
-        {
+        let is_renamed = known_name.is_none() && property.name.to_ascii_lowercase() != base;
+        if rest != property.name || is_renamed {
             fields.push((format!("{base}.property"), Value::text(rest)));
         }
+        self.number_fields(base, fields)
+    }
 
+    /// Gives the fields of one property the next number of `base` for which all their names are
+    /// free.
+    fn number_fields(
+        &mut self,
+        base: String,
+        fields: Vec<(String, Value)>,
+    ) -> Vec<(FieldName, Value)> {
         let number = self.numbers.entry(base).or_insert(0);
         loop {
             *number += 1;
@@ -322,11 +334,11 @@ impl Reading {
         let plain =
             plain_name(&name.to_ascii_lowercase(), "-").unwrap_or_else(|| "unnamed".to_owned());
         let field = FieldName::parse(&plain).expect("plain names are field names");
-        let means_another = field.is_id()
+        let is_reserved = field.is_id()
             || self
                 .schema
                 .is_some_and(|schema| schema.field(&field).is_some());
-        if means_another {
+        if is_reserved {
             fitting(format!("vcard-{plain}"), name)
         } else {
             plain
@@ -349,15 +361,15 @@ impl Reading {
 }
 
 /// Rewrites a date with a placeholder year (`1604-02-29`) in the standard form (`--02-29`).
-fn without_omitted_year(property: &Property, held: Held) -> Held {
-    match (property.parameter(OMITTED_YEAR), held) {
-        (Some(year), Held::Text(text)) => match text.trim().strip_prefix(year) {
+fn without_omitted_year(property: &Property, content: Content) -> Content {
+    match (property.parameter(OMITTED_YEAR), content) {
+        (Some(year), Content::Text(text)) => match text.trim().strip_prefix(year) {
             Some(day) if !year.is_empty() => {
-                Held::Text(format!("--{}", day.trim_start_matches('-')))
+                Content::Text(format!("--{}", day.trim_start_matches('-')))
             }
-            _ => Held::Text(text),
+            _ => Content::Text(text),
         },
-        (_, held) => held,
+        (_, content) => content,
     }
 }
 
@@ -408,18 +420,17 @@ fn known(property: &str) -> Option<&'static str> {
 }
 
 /// The names, without numbers, and values of a property; none if it is blank.
-fn values(property: &str, base: &str, held: Held) -> Vec<(String, Value)> {
-    let one = |name: &str, value: Value| vec![(name.to_owned(), value)];
-    match held {
-        Held::Bytes { bytes, media_type } => {
-            let mut fields = one(base, Value::Scalar(Scalar::Bytes(bytes)));
-            fields.extend(
-                media_type
-                    .map(|media_type| (format!("{base}.media_type"), Value::text(media_type))),
-            );
+fn values(property: &str, base: &str, content: Content) -> Vec<(String, Value)> {
+    let single = |name: &str, value: Value| vec![(name.to_owned(), value)];
+    match content {
+        Content::Bytes { bytes, media_type } => {
+            let mut fields = single(base, Value::Scalar(Scalar::Bytes(bytes)));
+            if let Some(media_type) = media_type {
+                fields.push((format!("{base}.media_type"), Value::text(media_type)));
+            }
             fields
         }
-        Held::Parts(parts) => match property {
+        Content::Parts(parts) => match property {
             "N" => named_parts(&NAME_PARTS, parts),
             "ADR" => named_parts(&ADDRESS_PARTS, parts),
             "ORG" => {
@@ -440,30 +451,30 @@ fn values(property: &str, base: &str, held: Held) -> Vec<(String, Value)> {
                 if items.is_empty() {
                     Vec::new()
                 } else {
-                    one(base, Value::List(items))
+                    single(base, Value::List(items))
                 }
             }
             _ => named_parts(&[base], vec![parts.join(", ")]),
         },
-        Held::Text(text) if text.trim().is_empty() => Vec::new(),
-        Held::Text(text) => match property {
+        Content::Text(text) if text.trim().is_empty() => Vec::new(),
+        Content::Text(text) => match property {
             "BDAY" | "ANNIVERSARY" => match date_of(&text) {
-                Some(date) => one(base, Value::Scalar(Scalar::Date(date))),
-                None => one(&format!("{base}_text"), Value::text(text)),
+                Some(date) => single(base, Value::Scalar(Scalar::Date(date))),
+                None => single(&format!("{base}_text"), Value::text(text)),
             },
             "REV" => match moment_of(&text) {
-                Some(moment) => one(base, Value::Scalar(Scalar::Instant(moment))),
-                None => one(&format!("{base}_text"), Value::text(text)),
+                Some(moment) => single(base, Value::Scalar(Scalar::Instant(moment))),
+                None => single(&format!("{base}_text"), Value::text(text)),
             },
-            "PHOTO" | "LOGO" | "SOUND" => one(&format!("{base}_url"), Value::text(text)),
+            "PHOTO" | "LOGO" | "SOUND" => single(&format!("{base}_url"), Value::text(text)),
             "TEL" => {
                 let number = text
                     .get(..4)
                     .filter(|scheme| scheme.eq_ignore_ascii_case("tel:"))
                     .map(|_| &text[4..]);
-                one(base, Value::text(number.unwrap_or(&text)))
+                single(base, Value::text(number.unwrap_or(&text)))
             }
-            _ => one(base, Value::text(text)),
+            _ => single(base, Value::text(text)),
         },
     }
 }
@@ -502,13 +513,12 @@ fn moment_of(text: &str) -> Option<Moment> {
     let date = Days::default().date(day, None)?;
     let digits = clock.get(..6)?;
     let zone = clock.get(6..)?;
-    let plain = digits.bytes().all(|byte| byte.is_ascii_digit());
-    plain.then(|| {
-        Moment::parse(&format!(
-            "{date}T{}:{}:{}{zone}",
-            &digits[..2],
-            &digits[2..4],
-            &digits[4..]
-        ))
-    })?
+    if !digits.bytes().all(|byte| byte.is_ascii_digit()) {
+        return None;
+    }
+
+    let hour = &digits[..2];
+    let minute = &digits[2..4];
+    let second = &digits[4..];
+    Moment::parse(&format!("{date}T{hour}:{minute}:{second}{zone}"))
 }

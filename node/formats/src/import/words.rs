@@ -29,6 +29,7 @@ static PLAIN_MEASURES: LazyLock<HashMap<String, &str>> = LazyLock::new(|| {
         .collect()
 });
 
+/// The content of `words.toml`, which explains each list.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Words {
@@ -125,6 +126,7 @@ struct Dates {
     fillers: HashSet<String>,
 }
 
+/// Whether money leaves an account or comes in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) enum Way {
     Out,
@@ -151,15 +153,16 @@ impl Way {
 
     /// As [`Way::of`], and also `Expense` or `Einnahme`, which count only in a column of their own.
     pub(super) fn of_column(cell: &str) -> Option<Self> {
-        Self::of(cell).or_else(|| {
-            let plain = plain_name(cell, "").unwrap_or_else(|| cell.trim().to_lowercase());
-            let is_out = WORDS.cells.out_types.contains(&plain);
-            if is_out {
-                Some(Self::Out)
-            } else {
-                WORDS.cells.into_types.contains(&plain).then_some(Self::In)
-            }
-        })
+        if let Some(direction) = Self::of(cell) {
+            return Some(direction);
+        }
+
+        let plain = plain_name(cell, "").unwrap_or_else(|| cell.trim().to_lowercase());
+        if WORDS.cells.out_types.contains(&plain) {
+            Some(Self::Out)
+        } else {
+            WORDS.cells.into_types.contains(&plain).then_some(Self::In)
+        }
     }
 }
 
@@ -175,7 +178,7 @@ impl Words {
                 .measures
                 .shared
                 .get(written)
-                .is_some_and(|codes| codes.split(' ').any(|one| one == code))
+                .is_some_and(|codes| codes.split(' ').any(|candidate| candidate == code))
     }
 }
 
@@ -211,7 +214,7 @@ impl Cells {
 
     /// Whether a text, reduced to lowercase letters, is how a card issuer labels a repayment.
     pub(super) fn is_repayment(&self, letters: &str) -> bool {
-        // This runs for each row. On short texts `contains` calls `memcmp` at each place.
+        // This runs for each row. On short texts `contains` calls `memcmp` at each offset.
         let has = |words: &[u8]| {
             letters
                 .as_bytes()
@@ -256,14 +259,15 @@ fn has_digit(text: &str) -> bool {
 
 /// The currency or unit beside a number: `€` is `EUR`.
 pub(super) fn measure(written: &str) -> Option<&'static str> {
-    let of = |written: &str| MEASURES.get(written).copied();
+    let look_up = |written: &str| MEASURES.get(written).copied();
     // `CAD$` names its dollar, and `kr.` is `kr`.
     let with_dollar = || {
-        of(written.strip_suffix('$').or(written.strip_prefix('$'))?).filter(|code| is_code(code))
+        look_up(written.strip_suffix('$').or(written.strip_prefix('$'))?)
+            .filter(|code| is_code(code))
     };
-    of(written)
+    look_up(written)
         .or_else(with_dollar)
-        .or_else(|| of(written.strip_suffix('.')?))
+        .or_else(|| look_up(written.strip_suffix('.')?))
 }
 
 pub(super) fn is_code(measure: &str) -> bool {
@@ -289,16 +293,16 @@ pub(super) fn titled_measure(title: &str, plain: &str) -> (String, Option<&'stat
         return (plain.to_owned(), measured(plain).1);
     };
 
-    let (before, behind) = title.rsplit_once(sign).unwrap_or((title, ""));
+    let (before, after) = title.rsplit_once(sign).unwrap_or((title, ""));
     let lower = before.to_lowercase();
-    let joins = [" in ", " en ", " em ", " i ", " w ", "(in ", "(en "]
+    let preposition = [" in ", " en ", " em ", " i ", " w ", "(in ", "(en "]
         .iter()
         .find(|word| lower.ends_with(**word));
-    let before = joins
+    let before = preposition
         .and_then(|word| before.get(..before.len().checked_sub(word.len())?))
         .unwrap_or(before);
     (
-        plain_name(&format!("{before} {behind}"), "").unwrap_or_else(|| plain.to_owned()),
+        plain_name(&format!("{before} {after}"), "").unwrap_or_else(|| plain.to_owned()),
         Some(currency),
     )
 }
@@ -309,15 +313,15 @@ pub(super) fn measured(plain: &str) -> (&str, Option<&'static str>) {
     let Some((name, last)) = plain.rsplit_once('_') else {
         return (plain, None);
     };
-    match PLAIN_MEASURES.get(last) {
-        Some(measure) => (
-            name.strip_suffix("_en")
-                .or_else(|| name.strip_suffix("_in"))
-                .unwrap_or(name),
-            Some(measure),
-        ),
-        None => (plain, None),
-    }
+    let Some(measure) = PLAIN_MEASURES.get(last) else {
+        return (plain, None);
+    };
+
+    let name = name
+        .strip_suffix("_en")
+        .or_else(|| name.strip_suffix("_in"))
+        .unwrap_or(name);
+    (name, Some(measure))
 }
 
 pub(super) fn is_currency(measure: &str) -> bool {

@@ -19,117 +19,131 @@ const DAMAGED: ImportError = ImportError::UnknownFormat {
     looks_like: LooksLike::Damaged,
 };
 
+/// A sheet that gave no records.
+struct FailedSheet {
+    name: String,
+    size_bytes: usize,
+    error: ImportError,
+}
+
 pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportError> {
     refuse_bombs(bytes)?;
     let mut workbook = Xlsx::new(Cursor::new(bytes)).map_err(|_| DAMAGED)?;
-    let mut all = None::<Encoded>;
-    let mut left_out = Vec::new();
-    let mut room = FILE_MAX_BYTES;
+    let mut merged = None::<Encoded>;
+    let mut failed = Vec::new();
+    let mut remaining_bytes = FILE_MAX_BYTES;
     let mut any_mapped = false;
     for name in workbook.sheet_names() {
-        let table = table(&mut workbook, &name, room)?;
-        room -= table.len();
-        if table.is_empty() {
+        let text = table(&mut workbook, &name, remaining_bytes)?;
+        remaining_bytes -= text.len();
+        if text.is_empty() {
             continue;
         }
 
-        let format = detect::format(table.as_bytes(), "").unwrap_or(Format::Csv);
-        let read = |map| {
-            super::read_encoded(
-                table.as_bytes(),
-                Hints {
-                    name: &name,
-                    format: Some(format),
-                    map,
-                    ..*hints
-                },
-            )
+        let format = detect::format(text.as_bytes(), "").unwrap_or(Format::Csv);
+        let read_with_map = |map| {
+            let hints = Hints {
+                name: &name,
+                format: Some(format),
+                map,
+                ..*hints
+            };
+            super::read_encoded(text.as_bytes(), hints)
         };
-        let mut sheet = read(hints.map);
+        let mut sheet = read_with_map(hints.map);
         let is_mapped = hints.map.is_some() && sheet.is_ok();
         if hints.map.is_some() && matches!(sheet, Err(ImportError::NoColumn { .. })) {
             // The map is about another sheet.
-            sheet = read(None).or(sheet);
+            sheet = read_with_map(None).or(sheet);
         }
 
         any_mapped |= is_mapped;
-        match (sheet, &mut all) {
+        match (sheet, &mut merged) {
             (Ok(sheet), None) => {
-                all = Some(Encoded {
+                merged = Some(Encoded {
                     format: Format::Xlsx,
                     ..sheet
                 })
             }
-            (Ok(sheet), Some(all)) => {
-                all.records.extend(sheet.records.iter());
-                all.skipped.extend(sheet.skipped);
-                if is_mapped || all.notes.table.is_none() {
-                    all.notes = sheet.notes;
-                    all.shape = sheet.shape;
+            (Ok(sheet), Some(merged)) => {
+                merged.records.extend(sheet.records.iter());
+                merged.skipped.extend(sheet.skipped);
+                if is_mapped || merged.notes.table.is_none() {
+                    merged.notes = sheet.notes;
+                    merged.shape = sheet.shape;
                 }
             }
             (Err(stopped @ ImportError::Stopped { .. }), _) => return Err(stopped),
-            (Err(error), _) => left_out.push((table.len(), name, error)),
+            (Err(error), _) => failed.push(FailedSheet {
+                name,
+                size_bytes: text.len(),
+                error,
+            }),
         }
     }
 
     // A sheet that merely might hold payments, such as a summary, does not block the others.
-    let waits = |error: &ImportError| match error {
-        ImportError::Unsure(table) => all.is_none() || !table.unsure.contains(&Topic::Kind),
+    let needs_answer = |sheet: &&FailedSheet| match &sheet.error {
+        ImportError::Unsure(preview) => merged.is_none() || !preview.unsure.contains(&Topic::Kind),
         ImportError::NoColumn { .. } => hints.map.is_some(),
         _ => false,
     };
-    let waiting = left_out
-        .iter()
-        .filter(|(_, _, error)| !any_mapped && waits(error));
-    if let Some((_, _, error)) =
-        waiting.max_by_key(|(size, _, error)| (matches!(error, ImportError::Unsure(_)), *size))
-    {
-        return Err(error.clone());
+    let blocking = failed.iter().filter(needs_answer).max_by_key(|sheet| {
+        (
+            matches!(sheet.error, ImportError::Unsure(_)),
+            sheet.size_bytes,
+        )
+    });
+    if !any_mapped && let Some(sheet) = blocking {
+        return Err(sheet.error.clone());
     }
 
-    let Some(mut all) = all else {
-        let largest = left_out.into_iter().max_by_key(|(size, ..)| *size);
-        return Err(largest.map_or(
-            ImportError::UnknownFormat {
-                looks_like: LooksLike::Empty,
+    let Some(mut merged) = merged else {
+        return Err(
+            match failed.into_iter().max_by_key(|sheet| sheet.size_bytes) {
+                Some(largest) => largest.error,
+                None => ImportError::UnknownFormat {
+                    looks_like: LooksLike::Empty,
+                },
             },
-            |(_, _, error)| error,
-        ));
+        );
     };
-
-    if all.records.len() > RECORDS_MAX {
+    if merged.records.len() > RECORDS_MAX {
         return Err(ImportError::TooManyRecords);
     }
 
-    all.skipped
-        .extend(left_out.into_iter().map(|(_, name, _)| Skipped {
-            place: Position::Sheet(name),
+    merged
+        .skipped
+        .extend(failed.into_iter().map(|sheet| Skipped {
+            place: Position::Sheet(sheet.name),
             reason: Reason::NoTable {},
         }));
-    Ok(all)
+    Ok(merged)
 }
 
 /// Fails if the parts really unpack to too much, whatever sizes they claim.
 fn refuse_bombs(bytes: &[u8]) -> Result<(), ImportError> {
     let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(|_| DAMAGED)?;
-    let mut room = FILE_MAX_BYTES as u64;
-    for at in 0..archive.len() {
-        let part = archive.by_index(at).map_err(|_| DAMAGED)?;
-        let size = io::copy(&mut part.take(room + 1), &mut io::sink()).map_err(|_| DAMAGED)?;
-        room = room.checked_sub(size).ok_or(ImportError::UnknownFormat {
-            looks_like: LooksLike::TooLarge,
-        })?;
+    let mut remaining_bytes = FILE_MAX_BYTES as u64;
+    for index in 0..archive.len() {
+        let part = archive.by_index(index).map_err(|_| DAMAGED)?;
+        let size =
+            io::copy(&mut part.take(remaining_bytes + 1), &mut io::sink()).map_err(|_| DAMAGED)?;
+        remaining_bytes = remaining_bytes
+            .checked_sub(size)
+            .ok_or(ImportError::UnknownFormat {
+                looks_like: LooksLike::TooLarge,
+            })?;
     }
     Ok(())
 }
 
-/// Converts a sheet to text of at most `room` bytes, with `;` between cells. It is read cell by
-/// cell, so that two distant cells can't fill the memory.
+/// Converts a sheet to text of at most `max_bytes` bytes, with `;` between cells. It is read cell
+/// by cell, so that two distant cells can't fill the memory.
 fn table(
     workbook: &mut Xlsx<Cursor<&[u8]>>,
     name: &str,
-    room: usize,
+    max_bytes: usize,
 ) -> Result<String, ImportError> {
     // A chart is a sheet without cells.
     let Ok(mut cells) = workbook.worksheet_cells_reader(name) else {
@@ -141,11 +155,11 @@ fn table(
     let mut column = 0;
     let mut width = 0;
     while let Some(cell) = cells.next_cell().map_err(|_| DAMAGED)? {
-        let written = written(cell.get_value());
+        let cell_text = written(cell.get_value());
         let (next_row, next_column) = cell.get_position();
         let next_row = next_row as usize;
         let next_column = next_column as usize;
-        if written.is_empty() {
+        if cell_text.is_empty() {
             continue;
         }
 
@@ -158,7 +172,7 @@ fn table(
             return Err(DAMAGED);
         }
 
-        if text.len() + (next_row - row) + 3 * COLUMNS_MAX + written.len() > room {
+        if text.len() + (next_row - row) + 3 * COLUMNS_MAX + cell_text.len() > max_bytes {
             return Err(ImportError::UnknownFormat {
                 looks_like: LooksLike::TooLarge,
             });
@@ -168,7 +182,7 @@ fn table(
             column = 0;
         }
 
-        text.extend([";".repeat(next_column - column), written]);
+        text.extend([";".repeat(next_column - column), cell_text]);
         row = next_row;
         column = next_column;
         width = width.max(next_column);
@@ -176,6 +190,7 @@ fn table(
     Ok(text + &";".repeat(width - column))
 }
 
+/// A cell as it would stand in a CSV file.
 fn written(cell: &DataRef<'_>) -> String {
     let quoted = |text: &str| {
         let text = text.trim().replace(['\r', '\n'], " ");

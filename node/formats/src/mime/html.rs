@@ -30,26 +30,28 @@ const ACCENTS: [(&str, char); 6] = [
     ("cedil", '\u{327}'),
 ];
 
+/// Strips the tags, and begins a new line at each block element.
 pub(super) fn text(html: &str) -> String {
     let lower = html.to_ascii_lowercase();
     let mut text = String::new();
-    let mut at = 0;
-    let after = |from: usize, end: &str| {
+    let mut position = 0;
+    let end_of = |from: usize, end: &str| {
         lower[from..]
             .find(end)
             .map_or(lower.len(), |found| from + found + end.len())
     };
-    while let Some(open) = lower[at..].find('<').map(|found| at + found) {
-        text.push_str(&html[at..open].replace(['\r', '\n'], " "));
-        let tag = &lower[open + 1..];
+
+    while let Some(tag_start) = lower[position..].find('<').map(|found| position + found) {
+        text.push_str(&html[position..tag_start].replace(['\r', '\n'], " "));
+        let tag = &lower[tag_start + 1..];
         let name = tag
             .split(|letter: char| letter == '>' || letter.is_whitespace())
             .next()
             .unwrap_or_default();
-        at = match name {
-            _ if tag.starts_with("!--") => after(open, "-->"),
-            "style" | "script" | "title" => after(after(open, &format!("</{name}")), ">"),
-            _ => after(open, ">"),
+        position = match name {
+            _ if tag.starts_with("!--") => end_of(tag_start, "-->"),
+            "style" | "script" | "title" => end_of(end_of(tag_start, &format!("</{name}")), ">"),
+            _ => end_of(tag_start, ">"),
         };
 
         match name.trim_end_matches('/') {
@@ -60,7 +62,7 @@ pub(super) fn text(html: &str) -> String {
         }
     }
 
-    text.push_str(&html[at..].replace(['\r', '\n'], " "));
+    text.push_str(&html[position..].replace(['\r', '\n'], " "));
     text.lines()
         .map(|line| unescaped(&line.split_whitespace().join(" ")))
         .join("\n")

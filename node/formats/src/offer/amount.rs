@@ -21,7 +21,7 @@ impl Amount {
         let millionths = Decimal::parse(number)
             .filter(|number| is_amount(*number))?
             .millionths()?;
-        let currency = currency(code.trim_start())?;
+        let currency = self::currency(code.trim_start())?;
         (millionths % 10_000 == 0).then_some(Self {
             cents: millionths / 10_000,
             currency,

@@ -35,6 +35,7 @@ pub struct Fact {
 }
 
 impl Fact {
+    /// The row's title in a language.
     #[must_use]
     pub fn label(&self, lang: Lang) -> &str {
         match lang {

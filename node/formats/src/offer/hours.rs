@@ -34,6 +34,7 @@ impl HourRange {
         (ranges.len() <= RANGES_MAX).then_some(ranges)
     }
 
+    /// Whether this minute of the day, counted from midnight, lies in the range.
     #[must_use]
     pub fn covers(self, minute: u16) -> bool {
         let has_begun = minute >= self.from_minute;
@@ -73,9 +74,8 @@ pub(super) fn minute_of(text: &str) -> Option<u16> {
     };
     let hour = number(hour)?;
     let minute = number(minute).filter(|number| *number < 60 && minute.len() == 2)?;
-    Some(hour * 60 + minute)
-        .filter(|minute| *minute <= DAY_MINUTES)
-        .map(|minute| minute % DAY_MINUTES)
+    let minute_of_day = hour * 60 + minute;
+    (minute_of_day <= DAY_MINUTES).then_some(minute_of_day % DAY_MINUTES)
 }
 
 pub(super) fn time_of(minute: u16) -> String {

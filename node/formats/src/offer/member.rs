@@ -1,4 +1,4 @@
-//! A member of an offer's file together with its place, so that every error can name it.
+//! A member of an offer's file together with its path, so that every error can name it.
 
 use allod_protocol::model::{
     limits::{NAME_MAX_BYTES, OFFER_ITEMS_MAX},
@@ -10,6 +10,7 @@ use serde_json::Value as Json;
 use super::error::{Fault, OfferError};
 use crate::text::plain;
 
+/// A JSON value and its path, such as `price.rates[0].from`.
 pub(super) struct Member<'j> {
     place: String,
     pub(super) json: &'j Json,
@@ -37,13 +38,13 @@ impl<'j> Member<'j> {
 
     fn child(&self, name: &str) -> Self {
         let shown: String = plain(name).chars().take(NAME_MAX_BYTES).collect();
-        let place = if self.place.is_empty() {
+        let path = if self.place.is_empty() {
             shown
         } else {
             format!("{}.{shown}", self.place)
         };
         Self {
-            place,
+            place: path,
             json: &self.json[name],
         }
     }
@@ -87,21 +88,22 @@ impl<'j> Member<'j> {
             .filter(|items| items.len() <= OFFER_ITEMS_MAX);
         let items =
             items.ok_or_else(|| list.error_with(Fault::List, OFFER_ITEMS_MAX.to_string()))?;
-        let mut all = Vec::new();
+        let mut values = Vec::new();
         for (index, json) in items.iter().enumerate() {
             let item = || Self {
                 place: format!("{}[{index}]", list.place),
                 json,
             };
-            let one = read(item())?;
-            if all.contains(&one) {
+            let value = read(item())?;
+            if values.contains(&value) {
                 return Err(item().error(Fault::Repeated));
             }
-            all.push(one);
+            values.push(value);
         }
-        Ok(Some(all))
+        Ok(Some(values))
     }
 
+    /// Reads a text with `parse`. Anything else is this `fault`.
     pub(super) fn parsed<T>(
         &self,
         fault: Fault,

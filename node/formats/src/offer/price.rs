@@ -16,20 +16,20 @@ use crate::time_text;
 
 pub(super) fn read(price: Member<'_>) -> Result<Price, OfferError> {
     let price = price.object(&["currency", "once", "monthly", "kwh", "zone", "rates"])?;
-    let currency = price
+    let code = price
         .required("currency")?
         .parsed(Fault::Currency, currency)?;
-    let [once, monthly, kwh] =
-        ["once", "monthly", "kwh"].map(|name| price.get(name).map(|n| n.number()).transpose());
-    let once = once?;
-    let monthly = monthly?;
-    let kwh = kwh?;
+    let read_amount = |name| price.get(name).map(|amount| amount.number()).transpose();
+    let once = read_amount("once")?;
+    let monthly = read_amount("monthly")?;
+    let kwh = read_amount("kwh")?;
     let rates = price.list("rates", rate)?.unwrap_or_default();
     let zone_name = |name: &str| Some(time_text::zone(name)?.iana_name()?.to_owned());
     let zone = price
         .get("zone")
         .map(|zone| zone.parsed(Fault::Zone, zone_name))
         .transpose()?;
+
     if !rates.is_empty() {
         price.required("kwh")?;
         price.required("zone")?;
@@ -38,11 +38,11 @@ pub(super) fn read(price: Member<'_>) -> Result<Price, OfferError> {
         return Err(price.error(Fault::NoAmount));
     }
 
-    let [once, monthly] = [once, monthly].map(|amount| amount.unwrap_or(Decimal::new(0, 0)));
+    let zero = Decimal::new(0, 0);
     Ok(Price {
-        currency,
-        once,
-        monthly,
+        currency: code,
+        once: once.unwrap_or(zero),
+        monthly: monthly.unwrap_or(zero),
         kwh,
         zone: match zone {
             Some(zone) if !rates.is_empty() => zone,
@@ -55,12 +55,12 @@ pub(super) fn read(price: Member<'_>) -> Result<Price, OfferError> {
 fn rate(rate: Member<'_>) -> Result<Rate, OfferError> {
     let rate = rate.object(&["from", "to", "hours", "days", "kwh"])?;
     let minute = |name| rate.required(name)?.parsed(Fault::Time, minute_of);
-    let day = |day: Member<'_>| match day.json.as_u64() {
+    let read_day_bit = |day: Member<'_>| match day.json.as_u64() {
         Some(number @ 1..=7) => Ok(1_u8 << (number - 1)),
         _ => Err(day.error(Fault::Days)),
     };
     let days = rate
-        .list("days", day)?
+        .list("days", read_day_bit)?
         .map(|days| days.into_iter().sum::<u8>());
     if days == Some(0) {
         return Err(rate.required("days")?.error(Fault::Days));
@@ -89,33 +89,34 @@ fn rate(rate: Member<'_>) -> Result<Rate, OfferError> {
 }
 
 pub(super) fn write(price: &Price) -> Json {
-    let rate = |rate: &Rate| {
-        let mut written = match rate.hours {
-            Hours::Between {
-                from_minute,
-                to_minute,
-            } => {
-                json!({ "from": time_of(from_minute), "to": time_of(to_minute) })
-            }
-            Hours::Meter => json!({ "hours": "meter" }),
-        };
-
-        if rate.days != Rate::EVERY_DAY {
-            written["days"] = (1..=7_u8)
-                .filter(|day| rate.days & (1 << (day - 1)) != 0)
-                .collect();
-        }
-
-        written["kwh"] = rate.kwh.to_string().into();
-        written
-    };
-    let mut written = json!({ "currency": price.currency, "once": price.once.to_string(), "monthly": price.monthly.to_string() });
+    let mut written = json!({
+        "currency": price.currency,
+        "once": price.once.to_string(),
+        "monthly": price.monthly.to_string(),
+    });
     if let Some(kwh) = price.kwh {
         written["kwh"] = kwh.to_string().into();
     }
     if !price.rates.is_empty() {
         written["zone"] = price.zone.clone().into();
-        written["rates"] = price.rates.iter().map(rate).collect();
+        written["rates"] = price.rates.iter().map(write_rate).collect();
     }
+    written
+}
+
+fn write_rate(rate: &Rate) -> Json {
+    let mut written = match rate.hours {
+        Hours::Between {
+            from_minute,
+            to_minute,
+        } => json!({ "from": time_of(from_minute), "to": time_of(to_minute) }),
+        Hours::Meter => json!({ "hours": "meter" }),
+    };
+    if rate.days != Rate::EVERY_DAY {
+        written["days"] = (1..=7_u8)
+            .filter(|day| rate.days & (1 << (day - 1)) != 0)
+            .collect();
+    }
+    written["kwh"] = rate.kwh.to_string().into();
     written
 }

@@ -1,6 +1,9 @@
 //! Tests what an offer's file may say, and what its writer is told.
 
-use allod_protocol::wire::offer::{Hours, Rate};
+use allod_protocol::{
+    model::value::Decimal,
+    wire::offer::{Hours, Rate},
+};
 use strum::IntoEnumIterator;
 
 use super::*;

@@ -87,71 +87,93 @@ fn leading<'w>(
         .collect();
 
     // No name shares more letters with the text than its neighbours in the list do.
-    let place = list.partition_point(|alias| alias.key < letters);
-    let shared = |alias: &Alias| {
-        alias
-            .key
-            .bytes()
-            .zip(letters.bytes())
-            .take_while(|(one, other)| one == other)
-            .count()
+    let index = list.partition_point(|alias| alias.key < letters);
+    let shared_length = |alias: &Alias| {
+        let pairs = alias.key.bytes().zip(letters.bytes());
+        pairs.take_while(|(left, right)| left == right).count()
     };
+    let neighbours = list[index.saturating_sub(1)..].iter().take(2);
+    let longest = neighbours.map(shared_length).max()?;
 
-    (1..=list[place.saturating_sub(1)..]
-        .iter()
-        .take(2)
-        .map(shared)
-        .max()?)
-        .rev()
-        .find_map(|end| {
-            let head = letters.get(..end)?;
-            let last = ends.partition_point(|word_end| *word_end < end);
-            let glued = &letters[end..ends[last]];
-            let tail = &words[last + 1..];
-            let from = &list[list.partition_point(|alias| alias.key.as_str() < head)..];
-            let named = || from.iter().take_while(|alias| alias.key == head);
+    (1..=longest).rev().find_map(|end| {
+        let last_word = ends.partition_point(|word_end| *word_end < end);
+        let prefix = Prefix {
+            words,
+            head: letters.get(..end)?,
+            glued: &letters[end..ends[last_word]],
+            word_count: last_word + 1,
+            country,
+        };
+        Some((prefix.find_alias(list)?, prefix.tail()))
+    })
+}
 
-            // A name that is weak in one country is weak if the country is unknown.
-            let is_doubted =
-                country.is_none() && named().any(|alias| alias.strength == Strength::Weak);
-            let fits = |alias: &Alias, at_most: Strength| match strength(alias, last + 1, country)
-                .map(|own| own.min(at_most))
-            {
-                None => false,
-                Some(Strength::Weak) => glued.is_empty() && is_branch(alias, words, tail),
-                Some(Strength::Strong)
-                    if last == 0 && end >= LONG_LETTERS && glued.len() > SHORT_LETTERS =>
-                {
-                    true
-                }
-                Some(_) if !glued.is_empty() && !may_be_glued(head, glued) => false,
-                Some(Strength::Fair) => !is_other_trade(alias, tail),
-                Some(Strength::Strong) => true,
-            };
+/// The beginning of a text, taken as the name of a brand.
+struct Prefix<'p, 'w> {
+    /// The words of the whole text.
+    words: &'w [String],
+    /// The letters of the name, without spaces.
+    head: &'p str,
+    /// The rest of the word in which the name ends.
+    glued: &'p str,
+    /// The number of words that the name touches.
+    word_count: usize,
+    country: Option<Country>,
+}
 
-            let exact = named().filter(|alias| {
-                fits(
-                    alias,
-                    if is_doubted {
-                        Strength::Weak
-                    } else {
-                        Strength::Strong
-                    },
-                )
-            });
+impl<'w> Prefix<'_, 'w> {
+    /// The words after the name.
+    fn tail(&self) -> &'w [String] {
+        &self.words[self.word_count..]
+    }
 
-            let cut = from.iter().take_while(|alias| {
-                glued.is_empty() && head.len() >= 8 && alias.key.starts_with(head)
-            });
-            let cut = cut.filter(|alias| alias.may_be_cut_to(end) && fits(alias, Strength::Fair));
-            if let Some(alias) = agreed(exact) {
-                return Some((alias, tail));
-            }
+    /// The alias that is exactly this name, or else one that a bank has truncated to it.
+    fn find_alias(&self, list: &'static [Alias]) -> Option<&'static Alias> {
+        let head = self.head;
+        let candidates = &list[list.partition_point(|alias| alias.key.as_str() < head)..];
+        let exact = || candidates.iter().take_while(|alias| alias.key == head);
 
-            let alias = agreed(cut)?;
-            // `BOULANGERIE LOUIS` is not the chain Boulangerie Louise.
-            (last == 0 || trades::leading(words).is_none()).then_some((alias, tail))
-        })
+        // A name that is weak in one country is weak if the country is unknown.
+        let is_doubted =
+            self.country.is_none() && exact().any(|alias| alias.strength == Strength::Weak);
+        let max_strength = if is_doubted {
+            Strength::Weak
+        } else {
+            Strength::Strong
+        };
+        if let Some(alias) = agreed(exact().filter(|alias| self.fits(alias, max_strength))) {
+            return Some(alias);
+        }
+
+        if !self.glued.is_empty() || head.len() < 8 {
+            return None;
+        }
+        let truncated = candidates
+            .iter()
+            .take_while(|alias| alias.key.starts_with(head))
+            .filter(|alias| alias.may_be_cut_to(head.len()) && self.fits(alias, Strength::Fair));
+        let alias = agreed(truncated)?;
+        // `BOULANGERIE LOUIS` is not the chain Boulangerie Louise.
+        (self.word_count == 1 || trades::leading(self.words).is_none()).then_some(alias)
+    }
+
+    /// Whether what follows the name is allowed after this alias, whose strength is capped.
+    fn fits(&self, alias: &Alias, max_strength: Strength) -> bool {
+        let Some(own_strength) = strength(alias, self.word_count, self.country) else {
+            return false;
+        };
+
+        let begins_long_word = self.word_count == 1
+            && self.head.len() >= LONG_LETTERS
+            && self.glued.len() > SHORT_LETTERS;
+        match own_strength.min(max_strength) {
+            Strength::Weak => self.glued.is_empty() && is_branch(alias, self.words, self.tail()),
+            Strength::Strong if begins_long_word => true,
+            _ if !self.glued.is_empty() && !may_be_glued(self.head, self.glued) => false,
+            Strength::Fair => !is_other_trade(alias, self.tail()),
+            Strength::Strong => true,
+        }
+    }
 }
 
 /// The first of some names, unless another one that fits as well sells something else.
@@ -164,14 +186,14 @@ fn agreed(mut aliases: impl Iterator<Item = &'static Alias>) -> Option<&'static 
 
 /// The strength of a name that a label spells in so many words, or none if it cannot be meant in
 /// that country.
-fn strength(alias: &Alias, words: usize, country: Option<Country>) -> Option<Strength> {
+fn strength(alias: &Alias, word_count: usize, country: Option<Country>) -> Option<Strength> {
     let is_short = alias.key.len() <= SHORT_LETTERS;
     let is_abroad = country.is_some_and(|country| !alias.is_in(country));
     Some(match alias.strength {
         strength if is_abroad && (strength == Strength::Weak || is_short) => return None,
         Strength::Fair if is_abroad => Strength::Weak,
         // These may be somebody's initials, or other words: `AL DI LA` is not Aldi.
-        _ if is_short && words > alias.words => Strength::Weak,
+        _ if is_short && word_count > alias.words => Strength::Weak,
         Strength::Strong if is_abroad || (is_short && country.is_none()) => Strength::Fair,
         strength => strength,
     })

@@ -1,7 +1,7 @@
-//! Cuts the name out of one text of a payment, and says what kind of name it is.
+//! Extracts the name from one text of a payment, and says what kind of name it is.
 //!
 //! A label is the bank's words (see `lead`), a name, and a tail of numbers, places and purposes.
-//! Some banks put the name behind a tag instead.
+//! Some banks put the name after a tag instead.
 
 use itertools::Itertools;
 
@@ -76,6 +76,14 @@ pub(super) enum Sort {
     Name,
 }
 
+/// What a field of a payment is meant to hold.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum FieldKind {
+    NameOnly,
+    FreeText,
+}
+
+/// The name in one text of a payment, with the evidence around it.
 #[derive(Default)]
 pub(super) struct Cut {
     pub(super) sort: Sort,
@@ -96,58 +104,48 @@ pub(super) struct Cut {
 }
 
 impl Cut {
-    /// `known` is the means that another field tells. `is_exact` says that the field is meant for
-    /// the name alone.
+    /// `known` is the means that another field shows.
     pub(super) fn of(
         text: &str,
         known: Option<Means>,
         country: Option<Country>,
-        is_exact: bool,
+        field: FieldKind,
     ) -> Self {
         if text.is_empty() {
             return Self::default();
         }
 
-        let small = text.to_ascii_lowercase();
-        // A German card label ends its place with `/DE`, which is also the French tag for the
-        // sender.
-        let is_country = |tag: &str, at: usize| {
-            tag == "/de " && small[..at].contains('/') && !small[..at].ends_with(' ')
-        };
-        let place = |tag: &&str| {
-            small
-                .find(tag)
-                .filter(|at| !is_country(tag, *at))
-                .map(|at| at + tag.len())
-        };
-        let behind = |tags: &[&str]| tags.iter().filter_map(place).min();
+        let lowercase = text.to_ascii_lowercase();
         let words = split(places::before_column(before_glued_end(text)));
         let lead = Lead::read(&words, known, country);
-        let means = lead.means.or_else(|| marked(&words[lead.length..], &small));
-        let both = means::combined(known, means);
-        let country = lead.country;
-        let tagged = |at: Option<usize>, is_exact| {
-            let words = split(before_glued_end(&text[at?..]));
-            let cut = Self::named(&words, &Lead::read(&words, both, country), both, is_exact);
+        let own_means = lead
+            .means
+            .or_else(|| marked(&words[lead.length..], &lowercase));
+        let means = means::combined(known, own_means);
+
+        let after_tag = |tags: &[&str], field: FieldKind| {
+            let start = end_of_first_tag(&lowercase, tags)?;
+            let words = split(before_glued_end(&text[start..]));
+            let lead = Lead::read(&words, means, lead.country);
+            let cut = Self::named(&words, &lead, means, field);
             (cut.sort != Sort::Nothing).then_some(cut)
         };
-
-        let cut = tagged(behind(&SHOP_TAGS), true)
-            .map(|cut| Self {
+        let is_card_label = means == Some(Means::Card) && lead.length != 0;
+        let cut = if let Some(shop) = after_tag(&SHOP_TAGS, FieldKind::NameOnly) {
+            Self {
                 is_shop: true,
-                ..cut
-            })
-            .or_else(|| {
-                if both == Some(Means::Card) && lead.length != 0 {
-                    return None;
-                }
-                tagged(behind(&PARTY_TAGS), true)
-            })
-            .or_else(|| tagged(behind(&["svwz+"]), false))
-            .unwrap_or_else(|| Self::named(&words, &lead, both, is_exact));
+                ..shop
+            }
+        } else if !is_card_label && let Some(party) = after_tag(&PARTY_TAGS, FieldKind::NameOnly) {
+            party
+        } else if let Some(in_purpose) = after_tag(&["svwz+"], FieldKind::FreeText) {
+            in_purpose
+        } else {
+            Self::named(&words, &lead, means, field)
+        };
 
         Self {
-            means: means::combined(means, cut.means),
+            means: means::combined(own_means, cut.means),
             ..cut
         }
     }
@@ -157,29 +155,25 @@ impl Cut {
         self.brand?.category
     }
 
-    fn named(all: &[Word<'_>], lead: &Lead, means: Option<Means>, is_exact: bool) -> Self {
-        let mut words = &all[lead.length..];
+    /// Reads a label whose `lead` is known.
+    fn named(all: &[Word<'_>], lead: &Lead, means: Option<Means>, field: FieldKind) -> Self {
         if lead.is_cash || lead.is_cheque {
-            let is_fee = has(
-                &all[..all.iter().take_while(|word| !word.is_code()).count()],
-                Class::Fee,
-            );
+            let before_code = all.iter().take_while(|word| !word.is_code()).count();
+            if has(&all[..before_code], Class::Fee) {
+                return Self::charge(Sort::Fee, all);
+            }
             let sort = if lead.is_cash {
                 Sort::Cash
             } else {
                 Sort::Cheque
             };
-
-            return if is_fee {
-                Self::charge(Sort::Fee, all)
-            } else {
-                Self {
-                    sort,
-                    ..Self::default()
-                }
+            return Self {
+                sort,
+                ..Self::default()
             };
         }
 
+        let mut words = &all[lead.length..];
         // In `LOYER SCI LES TILLEULS`, the name follows what was paid.
         if let Some((length, _)) = phrase(words, Class::Charge)
             && !begins(words, Class::Fee)
@@ -189,21 +183,22 @@ impl Cut {
                 Some(Means::DirectDebit | Means::Transfer | Means::Rent)
             )
             && (next.is([Class::Firm, Class::Title, Class::Given])
-                || brands::find(next.rest, lead.country).is_some_and(|one| one.category.is_some()))
+                || brands::find(next.rest, lead.country)
+                    .is_some_and(|brand| brand.category.is_some()))
         {
             words = &words[length..];
         }
 
-        let cut = Self::name(words, lead, means, is_exact);
-        let Some(processor) = lead.processor.clone().map(|place| &all[place]) else {
+        let cut = Self::name(words, lead, means, field);
+        let Some(processor) = lead.processor.clone().map(|range| &all[range]) else {
             return cut;
         };
 
         // Without a star, a word such as `Europe` goes on with the processor's own name.
-        let is_own = words
+        let continues_processor = words
             .first()
             .is_some_and(|first| first.gap != Gap::Star && first.is([Class::Generic, Class::Form]));
-        if matches!(cut.sort, Sort::Name | Sort::Person) && !is_own {
+        if matches!(cut.sort, Sort::Name | Sort::Person) && !continues_processor {
             return Self {
                 is_shop: true,
                 means: Some(Means::Card),
@@ -221,11 +216,12 @@ impl Cut {
     }
 
     /// Reads the words from the name's first on.
-    fn name(words: &[Word<'_>], lead: &Lead, means: Option<Means>, is_exact: bool) -> Self {
+    fn name(words: &[Word<'_>], lead: &Lead, means: Option<Means>, field: FieldKind) -> Self {
         let Some(first) = words.first() else {
             return Self::default();
         };
 
+        let is_exact = field == FieldKind::NameOnly;
         let address = Address::find(words, lead.country);
         let is_american = address.as_ref().is_some_and(|address| address.is_american);
         let country = if is_american {
@@ -239,6 +235,7 @@ impl Cut {
         let is_card =
             is_shop || means == Some(Means::Card) || (lead.processor.is_some() && !is_transfer);
         let has_town = is_card || (means.is_none() && !is_exact && first.is_in_capitals());
+
         let before_address = match address {
             Some(address) if is_shop => &words[..address.start],
             _ => words,
@@ -258,67 +255,53 @@ impl Cut {
         } else {
             None
         };
+
         let text = written(&name);
-        let brand = || brands::find(first.rest, country).or_else(|| brands::find(&text, country));
         let brand = if is_transfer && person.is_some() {
             None
         } else {
-            brand()
+            brands::find(first.rest, country).or_else(|| brands::find(&text, country))
         };
-        let is_french_card = is_card && (lead.has_french_card || country == Some(Country::France));
-        let brand = brand.or_else(|| is_french_card.then(|| station(&name)).flatten());
-        let says_fee = if means.is_none() && !is_exact {
-            words
-        } else {
-            &name
-        };
-        let is_fee = || has(says_fee, Class::Fee) || trades::of_purpose(&text) == Some("bank");
 
-        let is_bank_fee = || {
-            (!is_card || name.last().is_some_and(|last| last.is(Class::Fee)))
-                && is_fee()
-                && trades::of_purpose(first.rest) == Some("bank")
-                && !has_trade(&text)
+        let is_french_card = is_card && (lead.has_french_card || country == Some(Country::France));
+        let brand = match brand {
+            None if is_french_card => station(&name),
+            brand => brand,
         };
-        let sort = match person {
-            _ if brand.is_some_and(|brand| brand.category.is_some()) => Sort::Name,
-            _ if name.iter().any(|word| word.key == "atm") && !is_fee() => Sort::Cash,
-            _ if text.len() == 2 && trades::of_purpose(first.rest) == Some("cash") => Sort::Cash,
-            _ if !is_card && is_account_fee(&name) => Sort::Fee,
-            _ if !name.is_empty() && !is_firm && !is_shop && is_bank_fee() => Sort::Fee,
-            _ if means.is_none()
-                && !is_shop
-                && !is_firm
-                && !has_trade(&text)
-                && first.is(Class::Fee)
-                && brand.is_none() =>
-            {
-                Sort::Fee
-            }
-            _ if brand.is_some() => Sort::Name,
-            _ if name.iter().map(|word| word.key.len()).sum::<usize>() < 2 => Sort::Nothing,
-            _ if is_generic(&name) && !is_firm && has(&name, Class::Fee) => Sort::Fee,
-            _ if !is_firm && (is_generic(&name) || (!is_card && begins(words, Class::Charge))) => {
-                Sort::Charge
-            }
-            _ if !is_firm && places::is_town(&name) => Sort::Nothing,
-            // A card pays a trader, whatever the trader is called. A wallet pays friends too.
-            Some(person) if !is_card || lead.is_wallet => {
-                return Self {
-                    sort: Sort::Person,
-                    name: written(person),
-                    ..Self::default()
-                };
-            }
-            _ => Sort::Name,
+
+        let evidence = Evidence {
+            words,
+            name: &name,
+            text: &text,
+            brand,
+            means,
+            is_exact,
+            is_card,
+            is_shop,
+            is_firm,
         };
-        let is_printed = is_printed(&name, after);
+        let sort = evidence.classify();
+        // A card pays a trader, whatever the trader is called. A wallet pays friends too.
+        if sort.is_none()
+            && let Some(person) = person
+            && (!is_card || lead.is_wallet)
+        {
+            return Self {
+                sort: Sort::Person,
+                name: written(person),
+                ..Self::default()
+            };
+        }
+
+        let sort = sort.unwrap_or(Sort::Name);
         let brand = if sort == Sort::Name { brand } else { None };
+        let is_unconfirmed =
+            sort == Sort::Name && brand.is_none() && !is_firm && lead.processor.is_none();
         let has_shape = is_card || is_exact || means == Some(Means::DirectDebit);
-        let is_doubtful =
-            (sort == Sort::Name && brand.is_none() && !is_firm && lead.processor.is_none())
-                && (doubt::is_named_later(before_address, name.len(), country)
-                    || (!has_shape && doubt::may_be_notice(&name, after)));
+        let is_doubtful = is_unconfirmed
+            && (doubt::is_named_later(before_address, name.len(), country)
+                || (!has_shape && doubt::may_be_notice(&name, after)));
+        let is_printed = is_printed(&name, after);
         let means = is_slashed.then_some(Means::Card);
 
         Self {
@@ -335,21 +318,119 @@ impl Cut {
 
     fn charge(sort: Sort, words: &[Word<'_>]) -> Self {
         let fits = |word: &&Word<'_>| word.text.len() <= WORD_MAX_BYTES && !word.is_code();
+        let length = words.iter().take(WORDS_MAX).take_while(fits).count();
         Self {
             sort,
-            name: written(&words[..words.iter().take(WORDS_MAX).take_while(fits).count()]),
+            name: written(&words[..length]),
             ..Self::default()
         }
     }
 }
 
+/// What is known about a name when its kind is decided.
+struct Evidence<'e, 't> {
+    /// The words of the label from the name's first on. There is at least one.
+    words: &'e [Word<'t>],
+    name: &'e [Word<'t>],
+    /// The name as it is shown.
+    text: &'e str,
+    brand: Option<Brand>,
+    means: Option<Means>,
+    /// Whether the field is meant for the name alone.
+    is_exact: bool,
+    is_card: bool,
+    is_shop: bool,
+    is_firm: bool,
+}
+
+impl Evidence<'_, '_> {
+    /// The kind of the name. Returns `None` for an ordinary one, which a person may have too.
+    fn classify(&self) -> Option<Sort> {
+        if self.brand.is_some_and(|brand| brand.category.is_some()) {
+            return Some(Sort::Name);
+        }
+        if self.is_withdrawal() {
+            return Some(Sort::Cash);
+        }
+        if self.is_bank_fee() {
+            return Some(Sort::Fee);
+        }
+        if self.brand.is_some() {
+            return Some(Sort::Name);
+        }
+        if self.name.iter().map(|word| word.key.len()).sum::<usize>() < 2 {
+            return Some(Sort::Nothing);
+        }
+        if self.is_firm {
+            return None;
+        }
+
+        let has_only_banks_words = is_generic(self.name);
+        if has_only_banks_words && has(self.name, Class::Fee) {
+            Some(Sort::Fee)
+        } else if has_only_banks_words || (!self.is_card && begins(self.words, Class::Charge)) {
+            Some(Sort::Charge)
+        } else {
+            places::is_town(self.name).then_some(Sort::Nothing)
+        }
+    }
+
+    /// The category that the label's words give as a purpose.
+    fn purpose(&self) -> Option<&'static str> {
+        trades::of_purpose(self.words[0].rest)
+    }
+
+    fn mentions_fee(&self) -> bool {
+        let is_free_label = self.means.is_none() && !self.is_exact;
+        let searched = if is_free_label { self.words } else { self.name };
+        has(searched, Class::Fee) || trades::of_purpose(self.text) == Some("bank")
+    }
+
+    fn is_withdrawal(&self) -> bool {
+        let names_machine = self.name.iter().any(|word| word.key == "atm");
+        (names_machine && !self.mentions_fee())
+            || (self.text.len() == 2 && self.purpose() == Some("cash"))
+    }
+
+    fn is_bank_fee(&self) -> bool {
+        if !self.is_card && is_account_fee(self.name) {
+            return true;
+        }
+        if self.is_firm || self.is_shop {
+            return false;
+        }
+
+        let ends_with_fee = self.name.last().is_some_and(|last| last.is(Class::Fee));
+        let has_fee_purpose = !self.name.is_empty()
+            && (!self.is_card || ends_with_fee)
+            && self.mentions_fee()
+            && self.purpose() == Some("bank");
+        let begins_with_fee =
+            self.means.is_none() && self.brand.is_none() && self.words[0].is(Class::Fee);
+        (has_fee_purpose || begins_with_fee) && !has_trade(self.text)
+    }
+}
+
+/// The offset after the earliest of these tags in a text that is in lower case.
+fn end_of_first_tag(text: &str, tags: &[&str]) -> Option<usize> {
+    let end_of = |tag: &&str| {
+        let start = text.find(tag)?;
+        // A German card label ends its place with `/DE`, which is also the French tag for the
+        // sender.
+        let before = &text[..start];
+        let is_country = *tag == "/de " && before.contains('/') && !before.ends_with(' ');
+        (!is_country).then_some(start + tag.len())
+    };
+    tags.iter().filter_map(end_of).min()
+}
+
 /// The oil company of a French petrol station, which is named after its village: `TOTAL VIGNEUX`.
 fn station(name: &[Word<'_>]) -> Option<Brand> {
     let [first, place] = name else { return None };
-    let is_station = FUEL.contains(&first.key.as_str()) && !has_trade(place.text);
-    is_station
-        .then(|| brands::find(first.text, Some(Country::France)))
-        .flatten()
+    if !FUEL.contains(&first.key.as_str()) || has_trade(place.text) {
+        return None;
+    }
+    brands::find(first.text, Some(Country::France))
 }
 
 /// Whether a name is that of a bank's account, and then a word such as "fee".
@@ -360,33 +441,33 @@ fn is_account_fee(name: &[Word<'_>]) -> bool {
 }
 
 fn before_glued_end(text: &str) -> &str {
-    let small = text.to_ascii_lowercase();
-    &text[..GLUED_ENDS
+    let lowercase = text.to_ascii_lowercase();
+    let end = GLUED_ENDS
         .iter()
-        .filter_map(|end| small.find(end))
-        .min()
-        .unwrap_or(text.len())]
+        .filter_map(|end| lowercase.find(end))
+        .min();
+    &text[..end.unwrap_or(text.len())]
 }
 
 /// The means that a mark behind the name tells. Some British banks end a label with a code.
-fn marked(words: &[Word<'_>], small: &str) -> Option<Means> {
+fn marked(words: &[Word<'_>], lowercase: &str) -> Option<Means> {
     let tail = words.get(1..).unwrap_or_default();
     let last = tail
         .last()
         .filter(|last| last.is_in_capitals() && last.key.len() == 2);
-    let says =
+    let is_marked =
         |mark, code| has(tail, mark) || last.is_some_and(|last| last.is(code) && last.key != "ba");
-    if has(tail, Class::CardMark) && !has(tail, Class::DebitMark) || small.contains(")))") {
+    if has(tail, Class::CardMark) && !has(tail, Class::DebitMark) || lowercase.contains(")))") {
         Some(Means::Card)
-    } else if says(Class::DebitMark, Class::DebitCode)
-        || small.contains(" des:")
-        || small.contains("mref+")
+    } else if is_marked(Class::DebitMark, Class::DebitCode)
+        || lowercase.contains(" des:")
+        || lowercase.contains("mref+")
     {
         Some(Means::DirectDebit)
     } else if last.is_some_and(|last| last.is(Class::StandingCode)) {
         Some(Means::Rent)
     } else {
-        says(Class::TransferMark, Class::TransferCode).then_some(Means::Transfer)
+        is_marked(Class::TransferMark, Class::TransferCode).then_some(Means::Transfer)
     }
 }
 
@@ -404,43 +485,22 @@ fn is_slashed(words: &[Word<'_>]) -> bool {
 fn taken<'t>(words: &[Word<'t>], is_card: bool, has_town: bool) -> Vec<Word<'t>> {
     let charge = phrase(words, Class::Charge).map_or(0, |(length, _)| length);
     let mut name: Vec<Word<'t>> = words[..charge].to_vec();
-    for (at, word) in words.iter().enumerate().skip(charge) {
+    for (index, word) in words.iter().enumerate().skip(charge) {
+        // A name does not end with an article or a preposition.
         let is_open = name.last().is_some_and(is_small);
-        let is_tag =
-            word.is(Class::Tag) && words.get(at + 1).is_some_and(|next| next.gap == Gap::Colon);
-
-        // A gap ends neither `THE  OLD BELL` nor `Vogt, Lena`.
-        let goes_on =
-            at == 1 && (is_open || (!is_card && words.len() == 2 && word.is(Class::Given)));
-        let is_apart = word.gap > Gap::Wide || (word.gap == Gap::Wide && !goes_on);
-        let is_repeated = at > 1 && word.key == words[0].key && !is_open && !is_small(word);
-        let is_purpose = !is_card && !is_open && begins(&words[at..], Class::Purpose);
-        let ends = is_apart
-            || is_repeated
-            || is_purpose
-            || begins(&words[at..], Class::Form)
-            || word.is_domain();
-
-        // In `CB LIB MOREL`, a French word that elsewhere begins a field begins the shop's name.
-        let is_of_shop =
-            |next: &Word<'_>| next.gap == Gap::Space && !next.is_code() && !next.is_banks();
-        let is_first = at == 0 && is_card && words.get(1).is_some_and(is_of_shop);
-        let is_end = phrase(&words[at..], Class::End).is_some_and(|(length, entry)| {
-            !is_first || length > 1 || entry.country != Some(Country::France)
-        });
-        if (at > 0 && ends) || is_tag || word.text.len() > WORD_MAX_BYTES || is_end {
+        if ends_name(words, index, is_open, is_card) {
             break;
         }
 
         // A short number belongs to `Le 17` and to `Pharmacie du 8 Mai`.
-        let goes_on = |last: &Word<'_>| {
+        let takes_number = |last: &Word<'_>| {
             (is_open || last.key.len() == 1) && !matches!(last.key.as_str(), "on" | "at")
         };
-        let is_of_name = word.text.len() <= 2 && name.last().is_some_and(goes_on);
+        let is_of_name = word.text.len() <= 2 && name.last().is_some_and(takes_number);
         if word.is_code() && !is_of_name {
             name.extend(
                 word.before_digits()
-                    .filter(|letters| is_card || at == 0 || letters.key.len() > 4),
+                    .filter(|letters| is_card || index == 0 || letters.key.len() > 4),
             );
             break;
         }
@@ -453,9 +513,10 @@ fn taken<'t>(words: &[Word<'t>], is_card: bool, has_town: bool) -> Vec<Word<'t>>
     if let Some(length) = places::known_at_end(&name)
         && has_town
     {
-        let kept = &name[..name.len() - length];
-        if !kept.last().is_some_and(is_small)
-            && (kept.len() > 1 || !(has_trade(kept[0].text) || kept[0].is(Class::Firm)))
+        let without_town = &name[..name.len() - length];
+        if !without_town.last().is_some_and(is_small)
+            && (without_town.len() > 1
+                || !(has_trade(without_town[0].text) || without_town[0].is(Class::Firm)))
         {
             name.truncate(name.len() - length);
         }
@@ -464,6 +525,40 @@ fn taken<'t>(words: &[Word<'t>], is_card: bool, has_town: bool) -> Vec<Word<'t>>
     name.truncate(WORDS_MAX);
     trim(&mut name);
     name
+}
+
+/// Whether the word at `index` is no longer a part of the name. `is_open` says that the word before
+/// it can't be the last.
+fn ends_name(words: &[Word<'_>], index: usize, is_open: bool, is_card: bool) -> bool {
+    let word = &words[index];
+    let rest = &words[index..];
+    let next = words.get(index + 1);
+    let is_tag = word.is(Class::Tag) && next.is_some_and(|next| next.gap == Gap::Colon);
+    if is_tag || word.text.len() > WORD_MAX_BYTES {
+        return true;
+    }
+
+    if let Some((length, entry)) = phrase(rest, Class::End) {
+        // In `CB LIB MOREL`, a French word that elsewhere begins a field begins the shop's name.
+        let is_of_shop =
+            |next: &Word<'_>| next.gap == Gap::Space && !next.is_code() && !next.is_banks();
+        let may_begin_shop = index == 0 && is_card && next.is_some_and(is_of_shop);
+        let is_french_word = length == 1 && entry.country == Some(Country::France);
+        if !(may_begin_shop && is_french_word) {
+            return true;
+        }
+    }
+    if index == 0 {
+        return false;
+    }
+
+    // A gap ends neither `THE  OLD BELL` nor `Vogt, Lena`.
+    let bridges_gap =
+        index == 1 && (is_open || (!is_card && words.len() == 2 && word.is(Class::Given)));
+    let is_apart = word.gap > Gap::Wide || (word.gap == Gap::Wide && !bridges_gap);
+    let is_repeated = index > 1 && word.key == words[0].key && !is_open && !is_small(word);
+    let is_purpose = !is_card && !is_open && begins(rest, Class::Purpose);
+    is_apart || is_repeated || is_purpose || begins(rest, Class::Form) || word.is_domain()
 }
 
 fn trim(name: &mut Vec<Word<'_>>) {
@@ -511,12 +606,8 @@ fn person<'n, 't>(name: &'n [Word<'t>], is_exact: bool) -> Option<&'n [Word<'t>]
         [] => return None,
         [family] if family.is(Class::Family) => return Some(name),
         _ if given > 0 => {
-            given
-                + name[given..]
-                    .iter()
-                    .take_while(|word| is_small(word))
-                    .count()
-                + 1
+            let particles = name[given..].iter().take_while(|word| is_small(word));
+            given + particles.count() + 1
         }
         [family, second, ..]
             if is_given(second) && !is_small(family) && (name.len() == 2 || !is_exact) =>
@@ -542,39 +633,35 @@ fn person<'n, 't>(name: &'n [Word<'t>], is_exact: bool) -> Option<&'n [Word<'t>]
 /// Writes a name as people do. Words in a bank's capitals get title case, unless they look like
 /// abbreviations.
 fn written(name: &[Word<'_>]) -> String {
-    let word = |word: &Word<'_>| {
-        let text = word
-            .text
-            .trim_matches(['-', '\'', '#'])
-            .trim_start_matches(['.']);
-        let text = if text.matches('.').count() == 1 {
-            text.trim_end_matches('.')
-        } else {
-            text
-        };
-        let is_short = name.len() == 1 && text.len() <= 3;
-        let has_vowel = word.key.contains(['a', 'e', 'i', 'o', 'u', 'y'])
-            || word.is([Class::Title, Class::TownStart]);
-        if is_short || !has_vowel || !word.is_in_capitals() {
-            return text.to_owned();
-        }
+    name.iter()
+        .map(|word| format_word(word, name.len()))
+        .join(" ")
+}
 
-        let (article, rest) = text.split_at(if text.get(1..2) == Some("'") && text.len() > 3 {
-            2
-        } else {
-            0
-        });
-        let title_case = |part: &str| -> String {
-            part.chars()
-                .take(1)
-                .chain(part.to_lowercase().chars().skip(1))
-                .collect()
-        };
-        article.to_owned()
-            + &rest
-                .split_inclusive('-')
-                .map(title_case)
-                .collect::<String>()
-    };
-    name.iter().map(word).join(" ")
+/// Formats one word of a name that has `word_count` words.
+fn format_word(word: &Word<'_>, word_count: usize) -> String {
+    let mut text = word
+        .text
+        .trim_matches(['-', '\'', '#'])
+        .trim_start_matches(['.']);
+    if text.matches('.').count() == 1 {
+        text = text.trim_end_matches('.');
+    }
+
+    let is_short = word_count == 1 && text.len() <= 3;
+    let has_vowel = word.key.contains(['a', 'e', 'i', 'o', 'u', 'y'])
+        || word.is([Class::Title, Class::TownStart]);
+    if is_short || !has_vowel || !word.is_in_capitals() {
+        return text.to_owned();
+    }
+
+    // The word after an elided article keeps its capital, as in `L'Atelier`.
+    let has_article = text.get(1..2) == Some("'") && text.len() > 3;
+    let (article, rest) = text.split_at(if has_article { 2 } else { 0 });
+    let mut formatted = article.to_owned();
+    for part in rest.split_inclusive('-') {
+        formatted.extend(part.chars().take(1));
+        formatted.extend(part.to_lowercase().chars().skip(1));
+    }
+    formatted
 }

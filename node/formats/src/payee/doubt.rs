@@ -31,7 +31,7 @@ pub(super) fn is_named_later(words: &[Word<'_>], length: usize, country: Option<
     let has_processor = words
         .windows(2)
         .skip(1)
-        .any(|two| two[0].is(Class::Processor) && two[1].gap == Gap::Star);
+        .any(|pair| pair[0].is(Class::Processor) && pair[1].gap == Gap::Star);
 
     // A brand further on may be a street or a shopping centre, so it counts only behind a single
     // word.
@@ -42,7 +42,7 @@ pub(super) fn is_named_later(words: &[Word<'_>], length: usize, country: Option<
         .filter(|word| !brands::is_town(word.text));
     let has_brand = second
         .and_then(|word| brands::find(word.rest, country))
-        .is_some_and(|one| one.category.is_some());
+        .is_some_and(|brand| brand.category.is_some());
     is_code || has_processor || (has_brand && trades::of_name(first.text).is_none())
 }
 
@@ -59,11 +59,11 @@ pub(super) fn may_be_notice(name: &[Word<'_>], after: &[Word<'_>]) -> bool {
         trades::of_purpose(first.text),
         Some("bank" | "loans" | "insurance" | "taxes" | "card")
     );
-    let goes_on = next.is_some_and(|next| next.gap == Gap::Space && next.is_banks());
+    let banks_words_follow = next.is_some_and(|next| next.gap == Gap::Space && next.is_banks());
     let has_branch = next.is_some_and(|next| next.text.starts_with('#'));
     !has_branch
         && (is_product
-            || goes_on
+            || banks_words_follow
             || has(
                 name,
                 [Lead, Card, Debit, Transfer, Cash, Cheque, Charge, Fee],

@@ -4,7 +4,7 @@ use super::{
     Kind, Payee,
     brands::Country,
     category,
-    cut::{Cut, Sort},
+    cut::{Cut, FieldKind, Sort},
     key,
     means::{Means, combined},
     trades,
@@ -124,9 +124,9 @@ impl<'t> Texts<'t> {
     pub fn write_pattern(&self, pattern: &mut Vec<u8>) {
         let texts = [self.counterparty, self.ultimate, self.description];
         for text in texts.iter().chain(&self.types[..self.types.len().min(1)]) {
-            text.as_bytes()
-                .split_inclusive(|byte| *byte == b' ')
-                .for_each(|word| write_masked(word, pattern));
+            for word in text.as_bytes().split_inclusive(|byte| *byte == b' ') {
+                write_masked(word, pattern);
+            }
             pattern.push(u8::MAX);
         }
 
@@ -184,6 +184,7 @@ pub struct Guess {
 }
 
 impl Guess {
+    /// Guesses the payee, the category and the means of one payment.
     #[must_use]
     pub fn of(texts: &Texts<'_>) -> Self {
         let mut description = texts.description;
@@ -196,13 +197,13 @@ impl Guess {
         let types = types.join(" ");
         let type_words = split(&types);
         let contactless = types.contains(")))").then_some(Means::Card);
-        let typed = combined(
+        let type_means = combined(
             contactless.or_else(|| Means::typed(&type_words)),
             texts.shown,
         );
-        let (mut first, second) = both(texts.counterparty, description, typed, texts.country);
-        let told = combined(combined(typed, first.means), second.means);
-        let ultimate = Cut::of(texts.ultimate, told, texts.country, true);
+        let (mut first, second) = both(texts.counterparty, description, type_means, texts.country);
+        let stated = combined(combined(type_means, first.means), second.means);
+        let ultimate = Cut::of(texts.ultimate, stated, texts.country, FieldKind::NameOnly);
         if is_shop_behind(&first, &ultimate)
             || (ultimate.sort == Sort::Name && first.sort == Sort::Processor)
         {
@@ -210,24 +211,29 @@ impl Guess {
         }
 
         // The terminal's name for a shop may tell the trade that the name of its account lacks.
-        let at_terminal = second
-            .is_shop
-            .then(|| trades::of_name(&second.name))
-            .flatten();
-        let (mut cut, is_field) = chosen(first, second);
+        let at_terminal = if second.is_shop {
+            trades::of_name(&second.name)
+        } else {
+            None
+        };
+        let (mut cut, is_counterparty) = chosen(first, second);
         cut.sort = sort_by_type(&cut, &type_words);
-        let is_transfer = matches!(told, Some(Means::Transfer | Means::Rent));
-        let whole = [&types, texts.counterparty, description].join(" ");
+        let is_transfer = matches!(stated, Some(Means::Transfer | Means::Rent));
+        let all_texts = [&types, texts.counterparty, description].join(" ");
 
         // American Express writes a number and the shop's trade as the memo.
-        let trade = description
-            .split_once("  ")
-            .filter(|(number, _)| is_field && number.parse::<u64>().is_ok());
-        let mut guessed = by_evidence(&cut, told, texts.code)
-            .or_else(|| by_words(&cut, told, &whole))
-            .or_else(|| trades::of_name(trade?.1));
-        if cut.sort == Sort::Name && told == Some(Means::Card) {
-            guessed = guessed.or(at_terminal);
+        let memo_trade = || {
+            let (number, trade) = description.split_once("  ")?;
+            if !is_counterparty || number.parse::<u64>().is_err() {
+                return None;
+            }
+            trades::of_name(trade)
+        };
+        let mut guessed_category = by_evidence(&cut, stated, texts.code)
+            .or_else(|| by_words(&cut, stated, &all_texts))
+            .or_else(memo_trade);
+        if cut.sort == Sort::Name && stated == Some(Means::Card) {
+            guessed_category = guessed_category.or(at_terminal);
         }
 
         let is_sent = is_transfer || cut.sort == Sort::Person;
@@ -237,49 +243,53 @@ impl Guess {
             category::OTHER
         };
         let category = trades::of_heading(texts.heading)
-            .or(guessed)
+            .or(guessed_category)
             .unwrap_or(fallback);
         let payee_kind = if cut.name.is_empty() && cut.brand.is_none() {
             None
         } else {
-            kind(&cut, told, is_field, texts.has_account)
+            kind(&cut, stated, is_counterparty, texts.has_account)
         };
 
-        let payee = payee_kind
-            .map(|kind| {
-                let name = match cut.brand {
-                    Some(brand) if kind == Kind::Company => brand.name.to_owned(),
-                    _ => cut.name,
-                };
-
-                // A stranger may have chosen the name, which goes into links and titles.
-                let name = crate::text::plain(&name);
-                Payee {
-                    key: key(&name),
-                    name,
-                    is_transfer,
-                    kind,
-                }
-            })
-            .filter(|payee| !payee.name.is_empty());
-
+        let payee = payee_kind.and_then(|kind| to_payee(&cut, kind, is_transfer));
         let means = payee
             .as_ref()
-            .and_then(|payee| Means::refined(told, texts, payee));
+            .and_then(|payee| Means::refined(stated, texts, payee));
         Self {
             payee,
             category,
             means,
-            told,
+            told: stated,
         }
     }
 }
 
-/// Cuts the counterparty and the description, each with the means that the other tells.
+/// Returns `None` if no printable name remains.
+fn to_payee(cut: &Cut, kind: Kind, is_transfer: bool) -> Option<Payee> {
+    let name = match cut.brand {
+        Some(brand) if kind == Kind::Company => brand.name,
+        _ => &cut.name,
+    };
+
+    // A stranger may have chosen the name, which goes into links and titles.
+    let name = crate::text::plain(name);
+    if name.is_empty() {
+        return None;
+    }
+    Some(Payee {
+        key: key(&name),
+        name,
+        is_transfer,
+        kind,
+    })
+}
+
+/// Extracts the names of the counterparty and the description, each with the means that the other
+/// shows.
 fn both(
     counterparty: &str,
     description: &str,
-    typed: Option<Means>,
+    type_means: Option<Means>,
     country: Option<Country>,
 ) -> (Cut, Cut) {
     // OFX cuts the name short, and the memo may have all of it.
@@ -289,14 +299,20 @@ fn both(
     } else {
         counterparty
     };
-    let first = Cut::of(counterparty, typed, country, true);
-    let second = Cut::of(description, combined(typed, first.means), country, false);
-    let means = combined(typed, second.means);
+    let first = Cut::of(counterparty, type_means, country, FieldKind::NameOnly);
+    let second = Cut::of(
+        description,
+        combined(type_means, first.means),
+        country,
+        FieldKind::FreeText,
+    );
+    let means = combined(type_means, second.means);
 
     match first.sort {
-        Sort::Name | Sort::Person if means != typed && first.means.is_none() => {
-            (Cut::of(counterparty, means, country, true), second)
-        }
+        Sort::Name | Sort::Person if means != type_means && first.means.is_none() => (
+            Cut::of(counterparty, means, country, FieldKind::NameOnly),
+            second,
+        ),
         _ => (first, second),
     }
 }
@@ -356,13 +372,13 @@ fn sort_by_type(cut: &Cut, types: &[Word<'_>]) -> Sort {
 }
 
 /// The category that the kind of payment, the brand or the merchant category code gives.
-fn by_evidence(cut: &Cut, told: Option<Means>, code: Option<u16>) -> Option<&'static str> {
+fn by_evidence(cut: &Cut, stated: Option<Means>, code: Option<u16>) -> Option<&'static str> {
     match (cut.sort, cut.category()) {
         (Sort::Cash, _) => Some("cash"),
         (Sort::Fee, _) => Some("bank"),
         // An oil company takes a card for fuel, and a direct debit for gas and electricity.
         (_, Some("transport"))
-            if told == Some(Means::DirectDebit) && key(&cut.name).contains("energie") =>
+            if stated == Some(Means::DirectDebit) && key(&cut.name).contains("energie") =>
         {
             Some("energy")
         }
@@ -371,34 +387,41 @@ fn by_evidence(cut: &Cut, told: Option<Means>, code: Option<u16>) -> Option<&'st
 }
 
 /// The category that the words of the name or of the purpose give.
-fn by_words(cut: &Cut, told: Option<Means>, whole: &str) -> Option<&'static str> {
-    let purpose = || trades::of_purpose(whole);
+fn by_words(cut: &Cut, stated: Option<Means>, all_texts: &str) -> Option<&'static str> {
+    let purpose = || trades::of_purpose(all_texts);
     // A club's fee is not a bank fee, and cash for a friend is not a withdrawal.
     let for_payee = || purpose().filter(|category| !matches!(*category, "bank" | "cash"));
     match cut.sort {
-        Sort::Name if cut.brand.is_some() && told == Some(Means::Card) => None,
+        Sort::Name if cut.brand.is_some() && stated == Some(Means::Card) => None,
         Sort::Name if cut.brand.is_some() => purpose(),
-        Sort::Name if cut.is_shop || told == Some(Means::Card) => trades::of_name(&cut.name),
+        Sort::Name if cut.is_shop || stated == Some(Means::Card) => trades::of_name(&cut.name),
         Sort::Name => trades::of_name(&cut.name)
             .filter(|category| *category != "bank")
             .or_else(for_payee),
         Sort::Person | Sort::Processor => for_payee(),
-        Sort::Charge if told == Some(Means::Transfer) => purpose(),
+        Sort::Charge if stated == Some(Means::Transfer) => purpose(),
         Sort::Charge => purpose().or_else(|| trades::of_name(&cut.name)),
         Sort::Nothing => purpose(),
         Sort::Cash | Sort::Cheque | Sort::Fee => None,
     }
 }
 
-fn kind(cut: &Cut, told: Option<Means>, is_field: bool, has_account: bool) -> Option<Kind> {
+/// Decides whether a name is a company's. `is_counterparty` says that it comes from that field, and
+/// `has_account` that the file gives the other party's account.
+fn kind(
+    cut: &Cut,
+    stated: Option<Means>,
+    is_counterparty: bool,
+    has_account: bool,
+) -> Option<Kind> {
     let has_trade = || cut.name.contains([' ', '-']) && trades::of_name(&cut.name).is_some();
-    let has_evidence = || match told {
+    let has_evidence = || match stated {
         _ if cut.brand.is_some() || cut.is_firm || cut.is_shop => true,
         Some(Means::Card | Means::DirectDebit) => true,
-        Some(_) => has_trade() || (is_field && trades::of_name(&cut.name).is_some()),
+        Some(_) => has_trade() || (is_counterparty && trades::of_name(&cut.name).is_some()),
         // Two words may be a person whose given name is not in the table.
         None if cut.name.split(' ').count() == 2 && (has_account || !cut.is_printed) => has_trade(),
-        None => is_field || cut.is_printed || has_trade(),
+        None => is_counterparty || cut.is_printed || has_trade(),
     };
 
     match cut.sort {

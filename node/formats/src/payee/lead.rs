@@ -110,9 +110,8 @@ impl Lead {
         let is_short = || {
             word.key.len() <= 3 && next.is_some_and(|next| !next.is_code()) && !self.is_brand(word)
         };
-        if let Some(length) =
-            processor.or((has_star && (word.is(Class::StarProcessor) || is_short())).then_some(1))
-        {
+        let is_star_processor = has_star && (word.is(Class::StarProcessor) || is_short());
+        if let Some(length) = processor.or(is_star_processor.then_some(1)) {
             self.processor = Some(self.length..self.length + length);
             self.is_wallet = matches!(word.key.as_str(), "paypal" | "venmo" | "cash");
             return length;
@@ -125,6 +124,12 @@ impl Lead {
         };
 
         self.has_form |= word.is(Class::FirstForm);
+        usize::from(self.is_filler(last, word, next))
+    }
+
+    /// Whether `word` still belongs to the bank's words, as a link, a date's part or a legal form
+    /// does.
+    fn is_filler(&self, last: &Word<'_>, word: &Word<'_>, next: Option<&Word<'_>>) -> bool {
         // After a card's words, `A`, `DE` and `CHEZ` begin a French shop's name.
         let is_chez = word.key == "chez" && next.is_some_and(|next| !self.is_brand(next));
         let may_begin = is_chez || (word.key.len() <= 2 && self.country == Some(Country::France));
@@ -140,30 +145,28 @@ impl Lead {
             && word.key.len() <= 2
             && next.is_some_and(|next| next.text != "&" && next.gap == Gap::Wide)
             && matches!(word.key.as_str(), "c" | "d" | "cd");
-        usize::from(
-            is_link || is_of_date || is_letter || word.key.is_empty() || word.is(Class::FirstForm),
-        )
+        is_link || is_of_date || is_letter || word.key.is_empty() || word.is(Class::FirstForm)
     }
 
+    /// Reads a word with digits. Returns 1 if it is the bank's, and 0 if the name begins with it.
     fn code(&mut self, word: &Word<'_>) -> usize {
         if word.digits <= 4 && self.begins_brand(word) {
             return 0;
         }
+        let Some(letters) = word.before_digits() else {
+            return 1;
+        };
+
         // The letters that are glued to a number are the bank's (`POS31AUG`), or else a name
         // (`FOURNIL75`).
-        match word
-            .before_digits()
-            .map(|letters| (phrase(std::slice::from_ref(&letters), SKIPPED), letters))
-        {
-            Some((Some((_, entry)), _)) => self.note(entry, 1),
-            Some((None, letters)) => {
-                let has_vowel = letters.key.contains(['a', 'e', 'i', 'o', 'u']);
-                usize::from(letters.key.len() < 4 || !has_vowel || letters.is(Class::End))
-            }
-            None => 1,
+        if let Some((_, entry)) = phrase(std::slice::from_ref(&letters), SKIPPED) {
+            return self.note(entry, 1);
         }
+        let has_vowel = letters.key.contains(['a', 'e', 'i', 'o', 'u']);
+        usize::from(letters.key.len() < 4 || !has_vowel || letters.is(Class::End))
     }
 
+    /// Records what a phrase of the bank's says, and returns its `length`.
     fn note(&mut self, entry: Entry, length: usize) -> usize {
         let means = MEANS
             .iter()
@@ -231,15 +234,17 @@ impl Lead {
 /// Santander's cards write `PURCHASE - DOMESTIC, TOWN, NAME`. Gives the number of the town's words.
 fn town_between_commas(before: &[Word<'_>], words: &[Word<'_>]) -> Option<usize> {
     let (town, rest) = words.split_first()?;
-    before
-        .last()
-        .filter(|last| last.key == "domestic" && town.gap == Gap::Wide)?;
+    if before.last()?.key != "domestic" || town.gap != Gap::Wide {
+        return None;
+    }
     Some(1 + rest.iter().position(|word| word.gap == Gap::Wide)?)
 }
 
 /// Crédit Mutuel and CIC write `PAIEMENT CB 1203 TOWN NAME`.
 fn is_date_before_town(before: &[Word<'_>], word: &Word<'_>) -> bool {
     let is_date = word.digits == 4 && word.text.len() == 4;
-    is_date
-        && matches!(before, [.., one, two] if one.key == "paiement" && matches!(two.key.as_str(), "cb" | "psc" | "mob"))
+    let [.., payment, card] = before else {
+        return false;
+    };
+    is_date && payment.key == "paiement" && matches!(card.key.as_str(), "cb" | "psc" | "mob")
 }

@@ -60,30 +60,29 @@ impl Means {
             .map(|(_, means)| *means)
     }
 
-    /// Refines the means that the bank's words `told` by the rest of the payment. Money in has a
+    /// Refines the means that the bank's words `stated` by the rest of the payment. Money in has a
     /// means only if it is a salary.
-    pub(super) fn refined(told: Option<Self>, texts: &Texts<'_>, payee: &Payee) -> Option<Self> {
-        let whole = key(&[
-            texts.types.join(" ").as_str(),
-            texts.counterparty,
-            texts.description,
-        ]
-        .join(" "));
+    pub(super) fn refined(stated: Option<Self>, texts: &Texts<'_>, payee: &Payee) -> Option<Self> {
+        let types = texts.types.join(" ");
+        let all_texts = key(&[types.as_str(), texts.counterparty, texts.description].join(" "));
         if texts.is_credit {
-            return (told != Some(Self::Card) && has(&whole, &PHRASES.salary))
+            return (stated != Some(Self::Card) && has(&all_texts, &PHRASES.salary))
                 .then_some(Self::Salary);
         }
 
         // The wallet knows the account, but the shop behind it does not.
-        let is_behind_wallet = has(&whole, &PHRASES.wallets) && !has(&payee.key, &PHRASES.wallets);
-        Some(match told {
+        let is_behind_wallet =
+            has(&all_texts, &PHRASES.wallets) && !has(&payee.key, &PHRASES.wallets);
+        Some(match stated {
             _ if is_behind_wallet => Self::Online,
-            Some(Self::Card) if has(&whole, &PHRASES.online) || has(&whole, &PHRASES.wallets) => {
+            Some(Self::Card)
+                if has(&all_texts, &PHRASES.online) || has(&all_texts, &PHRASES.wallets) =>
+            {
                 Self::Online
             }
-            Some(Self::Transfer | Self::Rent) if has(&whole, &PHRASES.rent) => Self::Rent,
-            Some(Self::Rent) if !has(&whole, &PHRASES.firms) => Self::Transfer,
-            told => told.unwrap_or(Self::Unknown),
+            Some(Self::Transfer | Self::Rent) if has(&all_texts, &PHRASES.rent) => Self::Rent,
+            Some(Self::Rent) if !has(&all_texts, &PHRASES.firms) => Self::Transfer,
+            stated => stated.unwrap_or(Self::Unknown),
         })
     }
 
@@ -98,13 +97,13 @@ impl Means {
 fn has(text: &str, phrases: &[String]) -> bool {
     phrases.iter().any(|phrase| {
         text.match_indices(phrase)
-            .any(|(at, _)| is_whole(text, at, phrase))
+            .any(|(start, _)| is_whole(text, start, phrase))
     })
 }
 
-fn is_whole(text: &str, at: usize, phrase: &str) -> bool {
-    let before = &text[..at];
-    let after = &text[at + phrase.len()..];
+fn is_whole(text: &str, start: usize, phrase: &str) -> bool {
+    let before = &text[..start];
+    let after = &text[start + phrase.len()..];
     (before.is_empty() || before.ends_with(' ')) && (after.is_empty() || after.starts_with(' '))
 }
 
@@ -131,6 +130,7 @@ pub struct Run {
 pub struct Dealings(pub BTreeMap<String, (Payee, BTreeMap<Means, Run>)>);
 
 impl Dealings {
+    /// Counts one payment.
     pub fn add(&mut self, payee: &Payee, means: Means, day: Date) {
         let (_, runs) = self
             .0
@@ -141,11 +141,9 @@ impl Dealings {
             first: day,
             last: day,
         });
-        *run = Run {
-            payments: run.payments + 1,
-            first: run.first.min(day),
-            last: run.last.max(day),
-        };
+        run.payments += 1;
+        run.first = run.first.min(day);
+        run.last = run.last.max(day);
     }
 }
 

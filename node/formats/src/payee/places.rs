@@ -32,14 +32,15 @@ pub(super) fn known_at_end(words: &[Word<'_>]) -> Option<usize> {
 
 /// How many of the last words are the town, where the label's shape says that it ends with one.
 fn any_at_end(words: &[Word<'_>]) -> usize {
-    let is =
+    let has_class =
         |from_end: usize, class| words.len() > from_end && words[words.len() - from_end].is(class);
-    let length = known_at_end(words).unwrap_or(if words.len() > 2 && is(1, Class::TownEnd) {
-        2
-    } else {
-        1
-    });
-    length + usize::from(is(length + 1, Class::TownStart))
+    let length =
+        known_at_end(words).unwrap_or(if words.len() > 2 && has_class(1, Class::TownEnd) {
+            2
+        } else {
+            1
+        });
+    length + usize::from(has_class(length + 1, Class::TownStart))
 }
 
 /// Cuts off a town or a country that touches the name, in labels that give the name a column of
@@ -75,44 +76,54 @@ pub(super) struct Address {
 impl Address {
     pub(super) fn find(words: &[Word<'_>], country: Option<Country>) -> Option<Self> {
         let may_be_american = matches!(country, None | Some(Country::UnitedStates));
-        (1..words.len()).find_map(|at| {
-            let before = &words[..at];
-            let word = &words[at];
-            let after = &words[at + 1..];
+        (1..words.len()).find_map(|index| {
+            let word = &words[index];
+            let after = &words[index + 1..];
             let is_last = after
                 .first()
                 .is_none_or(|next| next.is_code() || next.gap >= Gap::Wide)
                 || begins(after, [Class::End, Class::Country]);
+
             if !is_last || word.text.contains('.') {
-                return None;
+                None
+            } else if word.is([Class::State, Class::Country]) {
+                Self::ending_with_code(words, index, country)
+            } else if may_be_american {
+                Self::glued(&words[..index], word)
+            } else {
+                None
             }
+        })
+    }
 
-            if !word.is([Class::State, Class::Country]) {
-                return if may_be_american {
-                    Self::glued(before, word)
-                } else {
-                    None
-                };
-            }
+    /// The address that ends at `index` with the code of a state or a country, if a town precedes
+    /// it.
+    fn ending_with_code(
+        words: &[Word<'_>],
+        index: usize,
+        country: Option<Country>,
+    ) -> Option<Self> {
+        let before = &words[..index];
+        let code = &words[index];
+        let has_known_town = known_at_end(before).is_some();
+        let may_be_american = matches!(country, None | Some(Country::UnitedStates));
+        let is_state =
+            code.is(Class::State) && may_be_american && (code.key != "de" || !has_known_town);
 
-            let is_known = known_at_end(before).is_some();
-            // These are also a word, or the end of a name that was cut short.
-            let is_ambiguous = matches!(
-                word.key.as_str(),
-                "co" | "de" | "in" | "or" | "me" | "la" | "id"
-            );
-            let is_state =
-                word.is(Class::State) && may_be_american && (word.key != "de" || !is_known);
-            let is_plain = word.is_in_capitals() || country == Some(Country::UnitedStates);
-            let is_sure = is_plain
-                && at >= if is_ambiguous { 3 } else { 2 }
-                && after.first().is_none_or(is_no_value);
-            let has_town =
-                is_known || (is_sure && (is_state || (word.is(Class::Country) && !is_ambiguous)));
-            has_town.then(|| Self {
-                start: at.saturating_sub(any_at_end(before)).max(1),
-                is_american: is_state,
-            })
+        // These are also a word, or the end of a name that was cut short.
+        let is_ambiguous = matches!(
+            code.key.as_str(),
+            "co" | "de" | "in" | "or" | "me" | "la" | "id"
+        );
+        let words_before_min = if is_ambiguous { 3 } else { 2 };
+        let looks_like_code = (code.is_in_capitals() || country == Some(Country::UnitedStates))
+            && index >= words_before_min
+            && words.get(index + 1).is_none_or(is_no_value);
+        let is_place = is_state || (code.is(Class::Country) && !is_ambiguous);
+
+        (has_known_town || (looks_like_code && is_place)).then(|| Self {
+            start: index.saturating_sub(any_at_end(before)).max(1),
+            is_american: is_state,
         })
     }
 
@@ -120,14 +131,14 @@ impl Address {
     fn glued(before: &[Word<'_>], word: &Word<'_>) -> Option<Self> {
         let (end, state) = word
             .text
-            .split_at_checked(word.text.len().checked_sub(2).filter(|at| *at >= 4)?)?;
+            .split_at_checked(word.text.len().checked_sub(2).filter(|index| *index >= 4)?)?;
         if !word.is_in_capitals() || !Word::new(state, state, Gap::Space).is(Class::State) {
             return None;
         }
 
         let first = before.len().saturating_sub(2).max(1);
-        let start = (first..=before.len()).find(|at| {
-            let town = format!("{} {end}", joined(&before[*at..]));
+        let start = (first..=before.len()).find(|index| {
+            let town = format!("{} {end}", joined(&before[*index..]));
             town.trim().len() >= 10 && brands::is_town(town.trim())
         })?;
         Some(Self {
@@ -150,33 +161,34 @@ pub(super) fn at_start(words: &[Word<'_>]) -> usize {
     let known = phrase(words, Class::CutTown)
         .map(|(length, _)| length)
         .or(known);
-    let is_brand_at = |at: &usize| {
+    let is_brand_at = |index: &usize| {
         words
-            .get(*at)
+            .get(*index)
             .is_some_and(|word| brands::find(word.rest, Some(Country::France)).is_some())
     };
-    let is = |at: usize, class| words.get(at).is_some_and(|word| word.is(class));
+    let has_class = |index: usize, class| words.get(index).is_some_and(|word| word.is(class));
     let fits = |length: usize| {
         words
             .get(..length)
             .is_some_and(|town| joined(town).len() <= TOWN_LETTERS_MAX)
     };
-    let mut length = known.unwrap_or(1 + usize::from(is(0, Class::TownStart)));
+    let mut length = known.unwrap_or(1 + usize::from(has_class(0, Class::TownStart)));
 
     // After a known town, an article begins the shop's name.
     if fits(length + 1)
-        && (is(length, Class::TownLink) || (known.is_none() && is(length, Class::TownArticle)))
+        && (has_class(length, Class::TownLink)
+            || (known.is_none() && has_class(length, Class::TownArticle)))
     {
         length += if fits(length + 2) {
             2
         } else {
-            usize::from(!is(length, Class::TownStart))
+            usize::from(!has_class(length, Class::TownStart))
         };
     }
 
     let first = known.unwrap_or(1);
     let before_brand = (first..=TOWN_WORDS_MAX)
-        .take_while(|at| *at == first || fits(*at))
+        .take_while(|index| *index == first || fits(*index))
         .find(is_brand_at);
     let has_name = words.get(length).is_some() && !begins(&words[length..], Class::End);
     before_brand.unwrap_or(if has_name { length } else { 0 })

@@ -27,12 +27,12 @@ pub(super) fn words(text: &str) -> Vec<String> {
     let mut words = Vec::<String>::new();
     let mut last = ' ';
     let mut add = |letter: char| {
-        let goes_on = last.is_alphanumeric() && last.is_numeric() == letter.is_numeric();
+        let continues_word = last.is_alphanumeric() && last.is_numeric() == letter.is_numeric();
         match words.last_mut() {
             _ if letter == '&' => words.push(AND.to_owned()),
             _ if !letter.is_alphanumeric()
                 || (letter == 'e' && matches!(last, 'a' | 'o' | 'u')) => {}
-            Some(word) if goes_on => word.push(letter),
+            Some(word) if continues_word => word.push(letter),
             _ => words.push(letter.into()),
         }
         last = letter;
@@ -66,7 +66,9 @@ pub(super) fn town_length(words: &[String]) -> Option<usize> {
     let mut longest = None;
     for (word, length) in words.iter().zip(1..=TOWN_WORDS_MAX) {
         key.push_str(shortened(word));
-        longest = TOWNS.contains(&key).then_some(length).or(longest);
+        if TOWNS.contains(&key) {
+            longest = Some(length);
+        }
     }
     longest
 }
@@ -86,11 +88,11 @@ pub(super) fn lines(list: &'static str) -> impl Iterator<Item = (&'static str, &
     list.lines()
         .filter(|line| !line.is_empty() && !line.starts_with('#'))
         .filter_map(move |line| {
-            let new = line
+            let new_title = line
                 .strip_prefix('[')
                 .and_then(|line| line.strip_suffix(']'));
-            title = new.unwrap_or(title);
-            new.is_none().then_some((title, line))
+            title = new_title.unwrap_or(title);
+            new_title.is_none().then_some((title, line))
         })
 }
 

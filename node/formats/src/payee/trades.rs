@@ -94,12 +94,12 @@ pub(super) struct KeywordMatch {
 
 impl Keywords {
     pub(super) fn read(list: &'static str) -> Self {
-        let mut all = Self::default();
+        let mut keywords = Self::default();
         for (title, entry) in spelling::entries(list) {
             let table = match entry {
-                _ if entry.ends_with('*') => &mut all.beginnings,
-                _ if entry.contains('*') => &mut all.endings,
-                _ => &mut all.phrases,
+                _ if entry.ends_with('*') => &mut keywords.beginnings,
+                _ if entry.contains('*') => &mut keywords.endings,
+                _ => &mut keywords.phrases,
             };
             let found = KeywordMatch {
                 category: category::named(title),
@@ -108,7 +108,7 @@ impl Keywords {
             };
             table.insert(without_and(spelling::words(entry)).join(" "), found);
         }
-        all
+        keywords
     }
 
     pub(super) fn find(&self, text: &str) -> Option<KeywordMatch> {
@@ -117,38 +117,40 @@ impl Keywords {
 
     fn find_in(&self, words: Vec<String>) -> Option<KeywordMatch> {
         let words = without_and(words);
-        let is_in = |list: &[&str], at: usize| {
+        let is_in = |list: &[&str], index: usize| {
             words
-                .get(at)
+                .get(index)
                 .is_some_and(|word| list.contains(&word.as_str()))
         };
-        let mut at = 0;
+        let mut index = 0;
         let mut weak = None::<KeywordMatch>;
-        while at < words.len() {
-            let town = spelling::town_length(&words[at..]).unwrap_or(0);
+        while index < words.len() {
+            let town = spelling::town_length(&words[index..]).unwrap_or(0);
             let Some((found, length)) = self
-                .leading(&words[at..])
+                .leading(&words[index..])
                 .filter(|(_, length)| *length > town)
             else {
-                at += town.max(1);
+                index += town.max(1);
                 continue;
             };
 
             // An article may stand between, as in `rue de la Poste`.
             let follows = |list: &[&str], reach: usize| {
-                (at.saturating_sub(reach)..at).any(|at| is_in(list, at))
+                (index.saturating_sub(reach)..index).any(|index| is_in(list, index))
             };
             let is_place = follows(&STREET_BEFORE, 3)
-                || is_in(&STREET_AFTER, at + length)
+                || is_in(&STREET_AFTER, index + length)
                 || (follows(&PREPOSITIONS, 2)
                     && weak.is_some_and(|weak| weak.category != Some("bank")));
             match found.is_weak {
                 _ if is_place => {}
-                false if found.category.is_some() => return Some(KeywordMatch { at, ..found }),
+                false if found.category.is_some() => {
+                    return Some(KeywordMatch { at: index, ..found });
+                }
                 _ if weak.is_some_and(|weak| weak.category.is_some()) => {}
-                _ => weak = Some(KeywordMatch { at, ..found }),
+                _ => weak = Some(KeywordMatch { at: index, ..found }),
             }
-            at += length;
+            index += length;
         }
         weak
     }
@@ -159,25 +161,22 @@ impl Keywords {
         let mut phrase = None;
         for (word, length) in words.iter().zip(1..=PHRASE_WORDS_MAX) {
             key.push_str(word);
-            phrase = self
-                .phrases
-                .get(&key)
-                .map(|found| (*found, length))
-                .or(phrase);
+            if let Some(found) = self.phrases.get(&key) {
+                phrase = Some((*found, length));
+            }
             key.push(' ');
         }
+        if phrase.is_some() {
+            return phrase;
+        }
 
-        phrase.or_else(|| {
-            let word = words.first()?;
-            let sizes = || AFFIX_BYTES.rev().filter(|size| *size <= word.len());
-            // The end of a German compound says what it is, so it comes first.
-            let ending = sizes().find_map(|size| self.endings.get(word.get(word.len() - size..)?));
-            Some((
-                *ending
-                    .or_else(|| sizes().find_map(|size| self.beginnings.get(word.get(..size)?)))?,
-                1,
-            ))
-        })
+        // The end of a German compound says what it is, so it comes first.
+        let word = words.first()?;
+        let sizes = || AFFIX_BYTES.rev().filter(|size| *size <= word.len());
+        let found = sizes()
+            .find_map(|size| self.endings.get(word.get(word.len() - size..)?))
+            .or_else(|| sizes().find_map(|size| self.beginnings.get(word.get(..size)?)))?;
+        Some((*found, 1))
     }
 }
 

@@ -111,7 +111,9 @@ impl Entry {
     }
 }
 
-static TABLE: LazyLock<HashMap<String, Entry>> = LazyLock::new(|| {
+static TABLE: LazyLock<HashMap<String, Entry>> = LazyLock::new(parse_table);
+
+fn parse_table() -> HashMap<String, Entry> {
     let languages: BTreeMap<String, BTreeMap<Class, String>> =
         toml::from_str(include_str!("words.toml"))
             .expect("the table is built in, and a test reads it");
@@ -138,7 +140,7 @@ static TABLE: LazyLock<HashMap<String, Entry>> = LazyLock::new(|| {
         }
     }
     table
-});
+}
 
 /// What stands between a word and the one before it. Of several, the last in this order counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -151,6 +153,7 @@ pub(super) enum Gap {
     Star,
 }
 
+/// One word of a label.
 #[derive(Clone)]
 pub(super) struct Word<'t> {
     pub(super) text: &'t str,
@@ -168,29 +171,7 @@ impl<'t> Word<'t> {
         let key = compact(text);
         let mut entry = TABLE.get(&key).copied().unwrap_or_default();
         if entry.classes == 0 && text.contains('-') {
-            // `Online-Überweisung` counts as its parts do, and `Jean-Luc` as a given name.
-            let parts: Vec<Entry> = text
-                .split('-')
-                .map(|part| TABLE.get(&compact(part)).copied().unwrap_or_default())
-                .collect();
-            let banks = [
-                Class::Lead,
-                Class::Card,
-                Class::Debit,
-                Class::Transfer,
-                Class::Standing,
-                Class::Generic,
-            ];
-
-            if parts.iter().all(|part| part.is(banks))
-                || parts.iter().all(|part| part.is(Class::Given))
-            {
-                let classes = parts.iter().fold(0, |all, part| all | part.classes);
-                entry = Entry {
-                    classes,
-                    ..parts.last().copied().unwrap_or_default()
-                };
-            }
+            entry = hyphenated_entry(text).unwrap_or(entry);
         }
 
         Self {
@@ -247,6 +228,27 @@ impl<'t> Word<'t> {
     }
 }
 
+/// `Online-Überweisung` counts as its parts do, and `Jean-Luc` as a given name.
+fn hyphenated_entry(text: &str) -> Option<Entry> {
+    use Class::{Card, Debit, Generic, Lead, Standing, Transfer};
+    let parts: Vec<Entry> = text
+        .split('-')
+        .map(|part| TABLE.get(&compact(part)).copied().unwrap_or_default())
+        .collect();
+    let are_bank_words = parts
+        .iter()
+        .all(|part| part.is([Lead, Card, Debit, Transfer, Standing, Generic]));
+    if !are_bank_words && !parts.iter().all(|part| part.is(Class::Given)) {
+        return None;
+    }
+
+    let classes = parts.iter().fold(0, |all, part| all | part.classes);
+    Some(Entry {
+        classes,
+        ..*parts.last()?
+    })
+}
+
 fn compact(text: &str) -> String {
     let mut key = key(text);
     key.retain(|letter| letter != ' ');
@@ -288,13 +290,14 @@ fn gap(letter: char, word: &str, after: &str) -> Option<Gap> {
     }
 }
 
+/// Splits a label into at most [`WORDS_MAX`] words.
 pub(super) fn split(label: &str) -> Vec<Word<'_>> {
     let mut words = Vec::new();
     let mut start = 0;
-    let mut before = None;
-    for (at, letter) in label.char_indices().chain([(label.len(), ' ')]) {
-        let text = &label[start..at];
-        let next = at + letter.len_utf8();
+    let mut gap_before = None;
+    for (offset, letter) in label.char_indices().chain([(label.len(), ' ')]) {
+        let text = &label[start..offset];
+        let next = offset + letter.len_utf8();
         let found = gap(letter, text, label.get(next..).unwrap_or_default());
 
         // A number sign begins a word of its own.
@@ -307,14 +310,14 @@ pub(super) fn split(label: &str) -> Vec<Word<'_>> {
             words.push(Word::new(
                 text,
                 &label[start..],
-                before.unwrap_or(Gap::Space),
+                gap_before.unwrap_or(Gap::Space),
             ));
-            before = Some(found);
+            gap_before = Some(found);
         } else {
-            before = before.max(Some(found)).max(Some(Gap::Wide));
+            gap_before = gap_before.max(Some(found)).max(Some(Gap::Wide));
         }
 
-        start = if letter == '#' { at } else { next };
+        start = if letter == '#' { offset } else { next };
         if words.len() == WORDS_MAX {
             break;
         }
@@ -334,11 +337,11 @@ pub(super) fn phrase(
         let mut text = first.key.clone();
         for (length, word) in (2..=PHRASE_WORDS_MAX).zip(&words[1..]) {
             text.extend([" ", word.key.as_str()]);
-            found = TABLE
-                .get(&text)
-                .filter(|entry| entry.is(classes))
-                .map(|entry| (length, *entry))
-                .or(found);
+            if let Some(entry) = TABLE.get(&text)
+                && entry.is(classes)
+            {
+                found = Some((length, *entry));
+            }
         }
     }
     found
@@ -350,7 +353,7 @@ pub(super) fn begins(words: &[Word<'_>], classes: impl AsRef<[Class]> + Copy) ->
 
 /// Whether an entry of one of these classes stands anywhere among the words.
 pub(super) fn has(words: &[Word<'_>], classes: impl AsRef<[Class]> + Copy) -> bool {
-    (0..words.len()).any(|at| begins(&words[at..], classes))
+    (0..words.len()).any(|start| begins(&words[start..], classes))
 }
 
 #[cfg(test)]

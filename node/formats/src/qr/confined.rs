@@ -22,6 +22,9 @@ const LIMITS: Limits = Limits {
 pub static PICTURE: Job = Job::new("picture", LIMITS, work);
 
 /// Returns the text of the QR code in a picture file. This blocks.
+///
+/// # Errors
+/// [`Stopped`] if the child fails. The inner error says why the picture gave no text.
 pub fn scan(file: &[u8]) -> Result<Result<String, ReadError>, Stopped> {
     PICTURE
         .run(&(), Cursor::new(file), Some(file.len() as u64))?
@@ -29,5 +32,6 @@ pub fn scan(file: &[u8]) -> Result<Result<String, ReadError>, Stopped> {
 }
 
 fn work(parent: &Parent) -> io::Result<()> {
-    parent.send_json(&allod_qr::read(&parent.whole_file()?).map(|text| text.to_string()))
+    let text = allod_qr::read(&parent.whole_file()?);
+    parent.send_json(&text.map(|text| text.to_string()))
 }

@@ -25,15 +25,16 @@ pub enum Delivery {
 const PROSE_BYTES: usize = 2_000;
 const DAEMONS: &str =
     "mailer-daemon|mailer_daemon|mailerdaemon|postmaster|post_master|mail delivery|<>";
-const FAILURE_SUBJECTS: &str = "undeliver|returned mail|returned to sender|failure notice|delivery fail|\
-    mail failure|delivery status notification|could not be delivered|non remis|non distribu|unzustellbar";
+const FAILURE_SUBJECTS: &str = "undeliver|returned mail|returned to sender|failure notice|\
+    delivery fail|mail failure|delivery status notification|could not be delivered|non remis|\
+    non distribu|unzustellbar";
 const DELAY_SUBJECTS: &str = "delay|warning|still being retried|retardé|différé|verzögert";
-const DELAYS: &str = "warning only|warning message only|only a warning|not need to resend|not yet been delivered|\
-    has been delayed|is delayed|will keep trying|will continue to try|will be retried|will retry|\
-    attempts will continue";
-const FAILURES: &str = "permanent|given up|giving up|not be delivered|n't be delivered|not delivered|undeliver|\
-    able to deliver|invalid|failed|failure|unknown|not found|not exist|rejected|quota|is full|\
-    550 |552 |553 |554 ";
+const DELAYS: &str = "warning only|warning message only|only a warning|not need to resend|\
+    not yet been delivered|has been delayed|is delayed|will keep trying|will continue to try|\
+    will be retried|will retry|attempts will continue";
+const FAILURES: &str = "permanent|given up|giving up|not be delivered|n't be delivered|\
+    not delivered|undeliver|able to deliver|invalid|failed|failure|unknown|not found|not exist|\
+    rejected|quota|is full|550 |552 |553 |554 ";
 
 fn has(text: &str, phrases: &str) -> bool {
     phrases.split('|').any(|phrase| text.contains(phrase))
@@ -60,8 +61,12 @@ pub(super) fn reported(mail: &Message<'_>, raw: &str, text: &str) -> Option<Deli
 
     // A clerk may forward a bounce, or write about one. A notice of absence has no return path
     // either.
-    let says_so = has_subject || text.contains("Could not be delivered to");
-    if !(is_report || names_failed || is_daemon || (says_so && header("return-path") == "<>")) {
+    let reads_like_report = has_subject || text.contains("Could not be delivered to");
+    if !(is_report
+        || names_failed
+        || is_daemon
+        || (reads_like_report && header("return-path") == "<>"))
+    {
         return None;
     }
 

@@ -24,7 +24,7 @@ impl GatewaySettings {
 
     /// Adds a backup's lines to the settings of a new home. If the certificate or its key is not on
     /// this machine, the address becomes a comment, since the node would not start and so would
-    /// hear no revocation.
+    /// receive no revocation.
     pub fn restore(home: &Path, lines: &str) -> Result<(), Failure> {
         let found = toml::from_str::<Self>(lines)
             .ok()
@@ -38,19 +38,21 @@ impl GatewaySettings {
             .iter()
             .chain(&gateway.tls_key)
             .any(|file| !home.join(file).exists());
-        let off = gateway.address.take_if(|_| lacks_a_file);
+        let disabled_address = if lacks_a_file {
+            gateway.address.take()
+        } else {
+            None
+        };
 
         // A line break would end the comment.
-        let off = off.filter(|address| !address.contains(char::is_control));
-        let off = off
+        let comment = disabled_address
+            .filter(|address| !address.contains(char::is_control))
             .map(|address| format!("# address = {}\n", super::quoted(&address)))
             .unwrap_or_default();
+
         edit(home, |text, _: IgnoredAny| {
-            *text = format!(
-                "{}\n[gateway]\n{off}{}",
-                text.replace(GATEWAY_EXAMPLE, ""),
-                gateway.to_text()
-            );
+            let rest = text.replace(GATEWAY_EXAMPLE, "");
+            *text = format!("{rest}\n[gateway]\n{comment}{}", gateway.to_text());
         })
     }
 }

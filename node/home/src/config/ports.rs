@@ -50,29 +50,31 @@ impl Ports {
     }
 
     /// Replaces port 0 by the remembered port, even if that is taken, because a company's customers
-    /// dial it. A new address gets the port of the other addresses, or else `first`.
-    pub fn keep(&mut self, address: &str, first: u16) -> String {
-        let ends = [("/tcp/0", "tcp", ""), ("/udp/0/quic-v1", "udp", "/quic-v1")];
-        let Some((end, transport, suffix)) =
-            ends.into_iter().find(|(end, ..)| address.ends_with(end))
+    /// dial it. A new address gets the port of the other addresses, or else `default_port`.
+    pub fn keep(&mut self, address: &str, default_port: u16) -> String {
+        let endings = [("/tcp/0", "tcp", ""), ("/udp/0/quic-v1", "udp", "/quic-v1")];
+        let Some((ending, transport, suffix)) = endings
+            .into_iter()
+            .find(|(ending, ..)| address.ends_with(ending))
         else {
             return address.to_owned();
         };
 
-        let host = &address[..address.len() - end.len()];
-        if !host.starts_with("/ip") || dial_address(&format!("{host}/tcp/{first}")).is_none() {
+        let host = &address[..address.len() - ending.len()];
+        if !host.starts_with("/ip") || dial_address(&format!("{host}/tcp/{default_port}")).is_none()
+        {
             return address.to_owned();
         }
 
-        let of_others = self
+        let port_of_others = self
             .0
             .iter()
-            .find(|(other, _)| other.ends_with(end))
+            .find(|(other, _)| other.ends_with(ending))
             .map(|(_, port)| *port);
         let port = self
             .0
             .entry(address.to_owned())
-            .or_insert(of_others.unwrap_or(first));
+            .or_insert(port_of_others.unwrap_or(default_port));
         format!("{host}/{transport}/{port}{suffix}")
     }
 
@@ -91,14 +93,17 @@ impl Ports {
 /// Binds `port` for a moment in place of an address's port 0. Returns the port that was bound, and
 /// the address with it.
 fn try_port(address: &str, port: u16) -> Option<(u16, String)> {
-    let ["", family, ip, ref rest @ ..] = address.split('/').collect::<Vec<_>>()[..] else {
+    let parts: Vec<&str> = address.split('/').collect();
+    let ["", family, ip, ref rest @ ..] = parts[..] else {
         return None;
     };
 
-    let ip = ip
-        .parse::<IpAddr>()
-        .ok()
-        .filter(|ip| family == if ip.is_ipv4() { "ip4" } else { "ip6" })?;
+    let ip: IpAddr = ip.parse().ok()?;
+    let expected_family = if ip.is_ipv4() { "ip4" } else { "ip6" };
+    if family != expected_family {
+        return None;
+    }
+
     let (bound, transport, suffix) = match rest {
         ["tcp", "0"] => (TcpListener::bind((ip, port)).ok()?.local_addr(), "tcp", ""),
         ["udp", "0", "quic-v1"] => (

@@ -26,7 +26,8 @@ impl PostgresSettings {
         let former = read_small(&path).with_path(&path)?;
         let text = format!("{former}\n{}", self.to_text());
         // An inline table `store` takes no further key.
-        Settings::read(&text, &path).map(|_| text)
+        Settings::read(&text, &path)?;
+        Ok(text)
     }
 
     pub(super) fn to_text(&self) -> String {
@@ -44,15 +45,11 @@ impl PostgresSettings {
 }
 
 impl Settings {
+    /// Makes the relative paths of `[store.postgres]` begin at the home.
     pub(super) fn with_paths_from(mut self, home: &Path) -> Self {
-        if let Some(PostgresSettings {
-            url_file,
-            secret_file,
-            ..
-        }) = &mut self.store.postgres
-        {
-            *url_file = home.join(&url_file);
-            *secret_file = home.join(&secret_file);
+        if let Some(postgres) = &mut self.store.postgres {
+            postgres.url_file = home.join(&postgres.url_file);
+            postgres.secret_file = home.join(&postgres.secret_file);
         }
         self
     }

@@ -21,53 +21,63 @@ use allod_store::postgres::{Database, DatabaseError, MARKS_FILE, State};
 use super::{ShardSettings, open, open_vault, seizing};
 use crate::{
     config::{PostgresSettings, Settings},
-    init,
-    init::Unfinished,
+    init::{self, Unfinished},
 };
 
-/// Makes the home, and returns its shard's number and the company's name. Without `wanted` it adds
-/// a shard.
+/// Creates the home, and returns its shard's number and the company's name. Without `requested` it
+/// adds a shard.
 pub fn join(
     dir: &Path,
     files: &PostgresSettings,
-    wanted: Option<u8>,
+    requested: Option<u8>,
 ) -> Result<(u8, String), Failure> {
     init::confirm_free(dir)?;
     let database = open(files)?;
     if seizing::row(&database, 0)?.is_none_or(|first| first.state == State::Filling) {
         return Err(NodeRefusal::ShardFilling { shard: 0 }.into());
     }
-    let wanted = if wanted.is_some() {
-        wanted
-    } else {
-        begun_in(dir, &database)?
+
+    let existing = match requested {
+        Some(number) => Some(number),
+        None => begun_in(dir, &database)?,
     };
-    let ShardSettings { node, name, carry } = ShardSettings::read(&database, wanted.unwrap_or(0))?;
-    let node = if wanted.is_some() {
-        node
-    } else {
-        allod_core::own_name::node_id(&mut rng())
-    };
-    let mut settings = Settings::new(node, name, KindWord::Vendor, ports::free(&mut rng()));
-    settings.carry = carry;
+    let mut settings = settings_for(&database, existing)?;
 
     let unfinished = Unfinished::begin(dir)?;
     home::remove(&dir.join(MARKS_FILE)).with_path(dir)?;
-    let shared = ShardSettings::bytes_of(&settings);
-    let mut name_in_settings = |shard| {
+    let shard_settings = ShardSettings::bytes_of(&settings);
+    let mut write_settings = |shard| -> Result<(), Failure> {
         settings.store.postgres = Some(PostgresSettings {
             shard,
             ..files.clone()
         });
         Ok(settings.write(dir).with_path(dir)?)
     };
-    let number = match wanted {
-        Some(number) => name_in_settings(number).map(|()| number)?,
-        None => add(&database, &shared, name_in_settings)?,
+    let number = match existing {
+        Some(number) => {
+            write_settings(number)?;
+            number
+        }
+        None => add(&database, &shard_settings, write_settings)?,
     };
+
     complete(&database, number, dir)?;
     unfinished.finish()?;
     Ok((number, settings.name))
+}
+
+/// The settings of a home for an existing shard. A new shard takes those of shard 0, with a node id
+/// of its own.
+fn settings_for(database: &Database, existing: Option<u8>) -> Result<Settings, Failure> {
+    let shared = ShardSettings::read(database, existing.unwrap_or(0))?;
+    let node = match existing {
+        Some(_) => shared.node,
+        None => allod_core::own_name::node_id(&mut rng()),
+    };
+
+    let mut settings = Settings::new(node, shared.name, KindWord::Vendor, ports::free(&mut rng()));
+    settings.carry = shared.carry;
+    Ok(settings)
 }
 
 /// The shard that an interrupted join in this directory has added.
@@ -79,27 +89,28 @@ fn begun_in(dir: &Path, database: &Database) -> Result<Option<u8>, Failure> {
         return Ok(None);
     };
 
-    // A shard that has had a writer is no new one, even if this directory was about to join it.
-    let is_left =
+    // A shard that has had a writer is not new, even if this directory was about to join it.
+    let is_unused =
         seizing::row(database, shard)?.is_some_and(|row| row.notice == Default::default());
-    Ok(
-        (shard != 0 && is_left && ShardSettings::read(database, shard)?.node == node)
-            .then_some(shard),
-    )
+    if shard != 0 && is_unused && ShardSettings::read(database, shard)?.node == node {
+        Ok(Some(shard))
+    } else {
+        Ok(None)
+    }
 }
 
-/// Adds a shard under the first free number. `before` is called with each number before it is
-/// tried.
+/// Adds a shard under the first free number. `before_attempt` is called with each number before it
+/// is tried.
 fn add(
     database: &Database,
-    shared: &[u8],
-    mut before: impl FnMut(u8) -> Result<(), Failure>,
+    shard_settings: &[u8],
+    mut before_attempt: impl FnMut(u8) -> Result<(), Failure>,
 ) -> Result<u8, Failure> {
     let vault = new_vault(database)?;
     let taken = database.shards()?;
     for number in (1..=u8::MAX).filter(|number| taken.iter().all(|row| row.shard != *number)) {
-        before(number)?;
-        if database.add_shard(number, &vault, shared)? {
+        before_attempt(number)?;
+        if database.add_shard(number, &vault, shard_settings)? {
             return Ok(number);
         }
     }
@@ -126,9 +137,7 @@ fn complete(database: &Arc<Database>, number: u8, dir: &Path) -> Result<(), Fail
     if seizing::row(database, number)?.is_some_and(|row| row.state != State::Filling) {
         return Ok(());
     }
-    seizing::prepare(
-        &seizing::hold(database, number, dir)?,
-        |row| row.state == State::Filling,
-        |_| Ok(()),
-    )
+
+    let shard = seizing::hold(database, number, dir)?;
+    seizing::prepare(&shard, |row| row.state == State::Filling, |_| Ok(()))
 }

@@ -17,8 +17,8 @@ use std::{
     sync::Arc,
 };
 
-use allod_core::backup::rows_of;
 use allod_core::{
+    backup::rows_of,
     failure::{Failure, NodeRefusal},
     kind::KindWord,
     limits::{BATCH_MAX_BYTES, RESTORE_WRITES_MAX},
@@ -33,16 +33,17 @@ use allod_protocol::{
     sharing::agent::AgentId,
     step::store::{Batch, Row, Store, StoreFault, View},
 };
-use allod_store::postgres::{Database, DatabaseError, MARKS_FILE, PostgresStore, State};
+use allod_store::{
+    IfMissing,
+    postgres::{Database, DatabaseError, MARKS_FILE, PostgresStore, Shard, ShardRow, State},
+};
 
 use super::{ShardSettings, confirm_own, read, seizing};
 use crate::{
-    config,
-    config::{PostgresSettings, Settings},
-    disk_reserve, init,
-    init::STORE,
-    vault_file,
-    vault_file::{Key, VaultFile, protect},
+    config::{self, PostgresSettings, Settings},
+    disk_reserve,
+    init::{self, STORE},
+    vault_file::{self, Key, VaultFile, protect},
 };
 
 /// A move that has been checked, and has changed nothing yet.
@@ -71,21 +72,18 @@ impl Move {
             Err(DatabaseError::NoStore) => None,
             opened => Some(opened?),
         };
+
         let home = Home::open(dir)?;
         let settings = Settings::load(dir)?;
-        let row = database
-            .as_ref()
-            .map(|database| seizing::row(database, 0))
-            .transpose()?
-            .flatten();
+        let row = match &database {
+            Some(database) => seizing::row(database, 0)?,
+            None => None,
+        };
 
         // A home that names a database may have been served from it, so its own copy goes nowhere
         // else.
-        if settings
-            .store
-            .postgres
-            .as_ref()
-            .is_some_and(|named| *named != to || row.is_none())
+        if let Some(configured) = &settings.store.postgres
+            && (*configured != to || row.is_none())
         {
             return Err(NodeRefusal::MovedElsewhere {
                 path: shown(&dir.join(config::FILE)),
@@ -129,25 +127,32 @@ impl Move {
 
         // The vault goes first, since the rows are useless without it.
         let vault = dir.join(vault_file::FILE);
-        let own: [PathBuf; 4] = [
+        let local_files: [PathBuf; 4] = [
             home::unfinished(&vault),
             vault,
             dir.join(STORE),
             dir.join(disk_reserve::FILE),
         ];
-        let removed = own
-            .iter()
-            .try_for_each(|path| home::remove(path))
-            .and_then(|()| home::sync_directory(dir));
-        removed.with_path(dir)?;
+        for path in &local_files {
+            home::remove(path).with_path(dir)?;
+        }
+        home::sync_directory(dir).with_path(dir)?;
         Ok(rows)
     }
 
+    /// Copies the vault and the rows to shard 0, names it in the settings, and marks it as ready.
+    /// Returns the number of rows.
     fn fill(&self, key: &Key) -> Result<u64, Failure> {
         let dir = self.home.dir();
         let rng = &mut rng();
         let mut vault = VaultFile::of(dir).open(key)?;
-        let local = self.open_store(vault.store_created())?;
+        let if_missing = if vault.store_created() {
+            IfMissing::Fail
+        } else {
+            IfMissing::Create
+        };
+        let local = self.open_store(if_missing)?;
+
         protect(&mut vault, None, rng);
         vault.set_store_created();
         let vault = vault.to_bytes(rng);
@@ -158,36 +163,32 @@ impl Move {
         if !database.add_shard(0, &vault, &shared)? {
             confirm_own(&database, 0, &self.settings.node)?;
         }
+
         // An earlier attempt may have gone to another database, whose positions mean nothing here.
         home::remove(&dir.join(MARKS_FILE)).with_path(dir)?;
         let shard = seizing::hold(&database, 0, dir)?;
-        // Each pass has a cache of its own, so that the comparison reads the database.
-        let remote = || PostgresStore::new(Arc::clone(&shard));
-        let copied = |_: &[u8]| {
+        let is_filling = |row: &ShardRow| row.state == State::Filling;
+        seizing::prepare(&shard, is_filling, |_| {
             database.replace_settings(0, &shared)?;
             shard.replace_vault(&vault)?;
-            let former = remote();
-            write(&mut remote(), rows_of(&former), |batch, (key, _)| {
-                batch.delete(key)
-            })?;
-            drop(former);
-            write(&mut remote(), rows_of(&*local), |batch, (key, value)| {
-                batch.put(key, value)
-            })?;
-            let rows = compare(&*local, &remote())?;
+            let row_count = replace_rows(&shard, &*local)?;
             if *database.vault(0)? != *vault {
                 return Err(NodeRefusal::MoveDiffers {}.into());
             }
-            self.switch_settings().map(|()| rows)
-        };
-        seizing::prepare(&shard, |row| row.state == State::Filling, copied)
+
+            self.switch_settings()?;
+            Ok(row_count)
+        })
     }
 
-    fn open_store(&self, must_exist: bool) -> Result<Box<dyn Store>, Failure> {
+    /// Opens and verifies the home's own store. It refuses one with an assistant, which needs the
+    /// passphrase that the move removes.
+    fn open_store(&self, if_missing: IfMissing) -> Result<Box<dyn Store>, Failure> {
         let dir = self.home.dir();
         let engine = self.settings.store.engine;
         self.settings.confirm_engine(dir)?;
-        let store = allod_store::open(engine, &dir.join(STORE), must_exist)?;
+
+        let store = allod_store::open(engine, &dir.join(STORE), if_missing)?;
         store.check()?;
         if !AgentId::all(&*store)?.is_empty() {
             return Err(NodeRefusal::AgentKeepsPassphrase {}.into());
@@ -202,6 +203,23 @@ impl Move {
         }
         Ok(())
     }
+}
+
+/// Replaces all rows of a shard by those of `local`, reads them back, and returns their number.
+fn replace_rows(shard: &Arc<Shard>, local: &dyn View) -> Result<u64, Failure> {
+    // Each pass has a cache of its own, so that the comparison reads the database.
+    let remote = || PostgresStore::new(Arc::clone(shard));
+
+    let former = remote();
+    write(&mut remote(), rows_of(&former), |batch, (key, _)| {
+        batch.delete(key)
+    })?;
+    drop(former);
+
+    write(&mut remote(), rows_of(local), |batch, (key, value)| {
+        batch.put(key, value)
+    })?;
+    compare(local, &remote())
 }
 
 /// Commits one write for each row, in batches.
@@ -221,14 +239,17 @@ fn write(
 }
 
 /// Checks that both have the same rows, and counts them.
-fn compare(one: &dyn View, other: &dyn View) -> Result<u64, Failure> {
-    let mut ones = rows_of(one);
-    let mut others = rows_of(other);
+fn compare(left: &dyn View, right: &dyn View) -> Result<u64, Failure> {
+    let mut left_rows = rows_of(left);
+    let mut right_rows = rows_of(right);
     let mut count = 0;
     loop {
-        match (ones.next().transpose()?, others.next().transpose()?) {
+        match (
+            left_rows.next().transpose()?,
+            right_rows.next().transpose()?,
+        ) {
             (None, None) => return Ok(count),
-            (one, other) if one == other => count += 1,
+            (left, right) if left == right => count += 1,
             _ => return Err(NodeRefusal::MoveDiffers {}.into()),
         }
     }

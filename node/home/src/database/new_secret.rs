@@ -1,7 +1,7 @@
 //! Replaces the secret of a company's store while no node serves it.
 //!
 //! Whoever has the old secret and a copy of the database also has the keys of the rows. So each
-//! shard is first told to reseal all its rows under new keys, which it does when it runs again.
+//! shard first gets jobs to reseal all its rows under new keys, which it does when it runs again.
 
 use std::{path::Path, sync::Arc, thread};
 

@@ -6,8 +6,10 @@
 
 use std::{path::Path, sync::Arc, thread, time::Instant};
 
-use allod_core::failure::{Failure, NodeRefusal};
-use allod_core::restore::step_by_step;
+use allod_core::{
+    failure::{Failure, NodeRefusal},
+    restore::step_by_step,
+};
 use allod_platform::{home::Home, rng};
 use allod_protocol::{
     operations::{restore as incarnation, review::Approve},
@@ -22,7 +24,10 @@ use allod_protocol::{
 use allod_store::postgres::{Database, Pace, PostgresStore, Shard, ShardRow, State};
 
 use super::{confirm_own, open, open_vault, seizing};
-use crate::{clock, clock::Clock, config::Settings};
+use crate::{
+    clock::{self, Clock},
+    config::Settings,
+};
 
 /// A shard that no node serves.
 pub struct Unserved {
@@ -45,11 +50,12 @@ impl Unserved {
         let database = open(postgres)?;
         let number = postgres.shard;
 
-        // This comes before the look, which would stop another company's shards.
+        // This comes before the poll, which would stop another company's shards.
         confirm_own(&database, number, &settings.node)?;
         let home = Home::open(dir)?;
         let shard = seizing::hold(&database, number, dir)?;
         shard.look()?;
+
         let row = seizing::row(&database, number)?.ok_or(NodeRefusal::ShardLost {
             shard: number.into(),
         })?;
@@ -83,12 +89,10 @@ impl Unserved {
         self.row.state != State::Ready
     }
 
-    /// Applies the rules. Returns the other shards that wait for the same, or may: all, if nobody
-    /// had noticed.
+    /// Applies the rules of a restore. Returns the other shards that need the same. If nobody had
+    /// noticed, that may be all of them.
     pub fn restore(self) -> Result<Vec<u8>, Failure> {
-        let shard = &self.shard;
         let database = self.shard.database();
-        let is_back = |row: &ShardRow| matches!(row.state, State::WentBack | State::Restoring);
         if !self.is_noticed() {
             database.declare_went_back(&self.row)?;
         }
@@ -96,49 +100,59 @@ impl Unserved {
         let rows = database.shards()?;
         let (own, others): (Vec<_>, Vec<_>) =
             rows.iter().partition(|row| row.shard == self.number());
-        if !own.into_iter().all(is_back) {
+        if !own.into_iter().all(has_gone_back) {
             return Err(NodeRefusal::ShardServed {
                 shard: self.number().into(),
             }
             .into());
         }
 
-        seizing::prepare(shard, is_back, |vault| {
-            let vault = open_vault(vault)?;
-            let now = Clock::start().now();
-            let rng = &mut rng();
-            let mut store = PostgresStore::new(Arc::clone(shard));
-            step_by_step(&mut store, |view, after| {
-                incarnation::begin(view, &vault, NodeKind::Vendor, now, rng, after)
-            })?;
-
-            // The mirror may have gone back with this database, and must drop what was taken back
-            // without a review. The approval is refused if there is no mirror.
-            let mut tx = Tx::new(&store, &vault, rng, now);
-            if let Err(StepError::Fault(fault)) = Approve(MIRROR.to_owned()).run(&mut tx) {
-                return Err(fault.into());
-            }
-
-            let (writes, _) = tx.finish();
-            store.commit(&writes)?;
-            Ok(())
+        seizing::prepare(&self.shard, has_gone_back, |vault| {
+            apply_restore_rules(&self.shard, vault)
         })?;
 
         Ok(others
             .into_iter()
-            .filter(|row| is_back(row) || !self.is_noticed())
+            .filter(|row| has_gone_back(row) || !self.is_noticed())
             .map(|row| row.shard)
             .collect())
     }
 }
 
-/// Waits as long as a standby would. A restored row still names the writer that it had then.
+fn has_gone_back(row: &ShardRow) -> bool {
+    matches!(row.state, State::WentBack | State::Restoring)
+}
+
+/// Begins a new log with each customer, and approves the mirror.
+fn apply_restore_rules(shard: &Arc<Shard>, vault: &[u8]) -> Result<(), Failure> {
+    let vault = open_vault(vault)?;
+    let now = Clock::start().now();
+    let rng = &mut rng();
+    let mut store = PostgresStore::new(Arc::clone(shard));
+    step_by_step(&mut store, |view, after| {
+        incarnation::begin(view, &vault, NodeKind::Vendor, now, rng, after)
+    })?;
+
+    // The mirror may have gone back with this database, and must drop what was revoked without a
+    // review. The approval is refused if there is no mirror.
+    let mut tx = Tx::new(&store, &vault, rng, now);
+    if let Err(StepError::Fault(fault)) = Approve(MIRROR.to_owned()).run(&mut tx) {
+        return Err(fault.into());
+    }
+
+    let (writes, _) = tx.finish();
+    Ok(store.commit(&writes)?)
+}
+
+/// Fails if somebody commits to the shard. It waits as long as a standby would, since a restored
+/// row still names the writer that it had then.
 fn confirm_still(database: &Database, row: &ShardRow) -> Result<(), Failure> {
     let began = Instant::now();
     let pace = Pace::default();
     while row.writer.is_some() && began.elapsed() < pace.takeover {
         thread::sleep(pace.heartbeat / 2);
-        if seizing::row(database, row.shard)?.is_none_or(|now| now.position != row.position) {
+        let current = seizing::row(database, row.shard)?;
+        if current.is_none_or(|current| current.position != row.position) {
             return Err(NodeRefusal::ShardServed {
                 shard: row.shard.into(),
             }

@@ -12,8 +12,8 @@ use allod_store::postgres::{Database, Pace, Shard, ShardRow};
 /// The last commit of a command that was killed may still arrive, and make a takeover miss.
 const TRIES: usize = 3;
 
-/// A hold on a shard for a command. Unlike a node, a command does not wait for a database that is
-/// away.
+/// Opens a shard for a command. Unlike a node, a command does not wait for a database that is
+/// unreachable.
 pub(super) fn hold(
     database: &Arc<Database>,
     shard: u8,
@@ -32,28 +32,14 @@ pub(super) fn row(database: &Database, shard: u8) -> Result<Option<ShardRow>, Fa
         .find(|row| row.shard == shard))
 }
 
-/// Takes over a shard that `is_wanted`, does the work with its vault's bytes, and leaves it ready
-/// for a node.
+/// Takes over a shard whose row `is_eligible`, does the work with its vault's bytes, and leaves it
+/// ready for a node.
 pub(super) fn prepare<T>(
     shard: &Arc<Shard>,
-    is_wanted: impl Fn(&ShardRow) -> bool,
+    is_eligible: impl Fn(&ShardRow) -> bool,
     work: impl FnOnce(&[u8]) -> Result<T, Failure>,
 ) -> Result<T, Failure> {
-    let prepared = || {
-        for _ in 0..TRIES {
-            let Some(row) = row(shard.database(), shard.number())?.filter(&is_wanted) else {
-                break;
-            };
-            if let Some(vault) = shard.seize(&row)? {
-                let done = work(&vault)?;
-                shard.declare_ready()?;
-                return Ok(done);
-            }
-        }
-        Err(NodeRefusal::ShardContested {}.into())
-    };
-
-    let outcome = prepared().map_err(|failure| match shard.ended() {
+    let outcome = seize_and_run(shard, is_eligible, work).map_err(|failure| match shard.ended() {
         Some(Ended::Fenced | Ended::WentBack) => NodeRefusal::ShardContested {}.into(),
         Some(Ended::Stopped) => NodeRefusal::DatabaseBrokeOff {}.into(),
         Some(damaged @ Ended::Damaged(_)) => damaged.into(),
@@ -61,4 +47,22 @@ pub(super) fn prepare<T>(
     });
     shard.release();
     outcome
+}
+
+fn seize_and_run<T>(
+    shard: &Shard,
+    is_eligible: impl Fn(&ShardRow) -> bool,
+    work: impl FnOnce(&[u8]) -> Result<T, Failure>,
+) -> Result<T, Failure> {
+    for _ in 0..TRIES {
+        let Some(row) = row(shard.database(), shard.number())?.filter(&is_eligible) else {
+            break;
+        };
+        if let Some(vault) = shard.seize(&row)? {
+            let output = work(&vault)?;
+            shard.declare_ready()?;
+            return Ok(output);
+        }
+    }
+    Err(NodeRefusal::ShardContested {}.into())
 }

@@ -21,13 +21,16 @@ pub fn examine(home: &Path, settings: &Settings) -> Vec<Check> {
     let Some(postgres) = &settings.store.postgres else {
         return Vec::new();
     };
-    let open = database::open_to_others(&postgres.url_file, &postgres.secret_file);
-    let open = open
-        .iter()
-        .map(|path| Check::bad("vault", "doctor-file-open").text("path", path.to_string_lossy()));
-    let found = examine_database(home, settings, postgres)
-        .unwrap_or_else(|failure| vec![Check::failed("postgres", failure)]);
-    open.chain(found).collect()
+
+    let mut checks = Vec::new();
+    for path in database::open_to_others(&postgres.url_file, &postgres.secret_file) {
+        checks.push(Check::bad("vault", "doctor-file-open").text("path", path.to_string_lossy()));
+    }
+    match examine_database(home, settings, postgres) {
+        Ok(more) => checks.extend(more),
+        Err(failure) => checks.push(Check::failed("postgres", failure)),
+    }
+    checks
 }
 
 fn examine_database(
@@ -40,88 +43,108 @@ fn examine_database(
     let database = database::open(postgres)?;
     let rows = database.shards()?;
     let number = postgres.shard;
-    let went_back = |row: &ShardRow| match row.state {
+
+    let own = check_own_shard(&database, &rows, &marks, number, &settings.node)
+        .unwrap_or_else(|failure| Check::failed("shard", failure));
+
+    let (mut gone_back, others): (Vec<_>, Vec<_>) = rows
+        .iter()
+        .cloned()
+        .partition(|row| has_gone_back(row, &marks));
+    gone_back.retain(|row| row.shard != number);
+    let mut shard_checks = Vec::new();
+    shard_checks.extend(report_shards("doctor-shards-went-back", &gone_back));
+    shard_checks.extend(report_shards(
+        "doctor-shards-unserved",
+        &unserved(&database, others)?,
+    ));
+    if shard_checks.is_empty() && own.ok {
+        shard_checks
+            .push(Check::ok("shards", "doctor-shards-ok").number("count", rows.len() as u64));
+    }
+
+    let mut checks = vec![
+        Check::ok("postgres", "doctor-postgres-ok"),
+        own,
+        replicas(database.replicas()?),
+    ];
+    checks.extend(shard_checks);
+    Ok(checks)
+}
+
+fn check_own_shard(
+    database: &Database,
+    rows: &[ShardRow],
+    marks: &[i64],
+    number: u8,
+    node: &str,
+) -> Result<Check, Failure> {
+    let shard = u64::from(number);
+    let row = rows
+        .iter()
+        .find(|row| row.shard == number)
+        .ok_or(NodeRefusal::ShardLost { shard })?;
+    database::confirm_own(database, number, node)?;
+    database::open_vault(&database.vault(number)?)?;
+
+    if row.state == State::Filling {
+        return Err(NodeRefusal::ShardFilling { shard }.into());
+    }
+    if has_gone_back(row, marks) {
+        return Err(NodeRefusal::ShardWentBack {}.into());
+    }
+    Ok(Check::ok("shard", "doctor-shard-ok").number("shard", shard))
+}
+
+/// Whether a shard is marked as having gone back in time, or is behind this home's mark for it.
+fn has_gone_back(row: &ShardRow, marks: &[i64]) -> bool {
+    match row.state {
         State::WentBack | State::Restoring => true,
         State::Ready => row.position < marks[usize::from(row.shard)],
         State::Filling => false,
-    };
-
-    let own = || {
-        let row = rows
-            .iter()
-            .find(|row| row.shard == number)
-            .ok_or(NodeRefusal::ShardLost {
-                shard: number.into(),
-            })?;
-        database::confirm_own(&database, number, &settings.node)?;
-        database::open_vault(&database.vault(number)?)?;
-        match row.state {
-            State::Filling => Err(Failure::from(NodeRefusal::ShardFilling {
-                shard: number.into(),
-            })),
-            _ if went_back(row) => Err(NodeRefusal::ShardWentBack {}.into()),
-            _ => Ok(Check::ok("shard", "doctor-shard-ok").number("shard", number.into())),
-        }
-    };
-    let own = own().unwrap_or_else(|failure| Check::failed("shard", failure));
-    let (back, rest): (Vec<_>, Vec<_>) = rows.iter().cloned().partition(went_back);
-
-    let listed = |id, rows: Vec<ShardRow>| {
-        let numbers = rows.iter().map(|row| row.shard).join(", ");
-        let check = Check::bad("shards", id)
-            .text("shards", numbers)
-            .number("count", rows.len() as u64);
-        (!rows.is_empty()).then_some(check)
-    };
-    let back = listed(
-        "doctor-shards-went-back",
-        back.into_iter().filter(|row| row.shard != number).collect(),
-    );
-    let mut all = Vec::from_iter(
-        back.into_iter()
-            .chain(listed("doctor-shards-unserved", unserved(&database, rest)?)),
-    );
-    if all.is_empty() && own.ok {
-        all.push(Check::ok("shards", "doctor-shards-ok").number("count", rows.len() as u64));
     }
+}
 
-    Ok([
-        vec![
-            Check::ok("postgres", "doctor-postgres-ok"),
-            own,
-            replicas(database.replicas()?),
-        ],
-        all,
-    ]
-    .concat())
+/// A failed check that lists these shards, unless there are none.
+fn report_shards(id: &'static str, rows: &[ShardRow]) -> Option<Check> {
+    if rows.is_empty() {
+        return None;
+    }
+    let numbers = rows.iter().map(|row| row.shard).join(", ");
+    Some(
+        Check::bad("shards", id)
+            .text("shards", numbers)
+            .number("count", rows.len() as u64),
+    )
 }
 
 /// Those of the shards that have no writer, or one that commits nothing for a lease's time.
-fn unserved(database: &Database, mut still: Vec<ShardRow>) -> Result<Vec<ShardRow>, Failure> {
+fn unserved(database: &Database, mut suspects: Vec<ShardRow>) -> Result<Vec<ShardRow>, Failure> {
     let began = Instant::now();
     let pace = Pace::default();
-    let is_written = |row: &ShardRow| row.state == State::Ready && row.writer.is_some();
-    while still.iter().any(is_written) && began.elapsed() < pace.lease {
+    let has_writer = |row: &ShardRow| row.state == State::Ready && row.writer.is_some();
+
+    while suspects.iter().any(has_writer) && began.elapsed() < pace.lease {
         thread::sleep(pace.heartbeat / 4);
-        let now = database.shards()?;
+        let current = database.shards()?;
         let has_moved = |row: &ShardRow| {
-            now.iter()
-                .any(|now| now.shard == row.shard && now.position != row.position)
+            current
+                .iter()
+                .any(|newer| newer.shard == row.shard && newer.position != row.position)
         };
-        still.retain(|row| !(is_written(row) && has_moved(row)));
+        suspects.retain(|row| !(has_writer(row) && has_moved(row)));
     }
-    Ok(still)
+    Ok(suspects)
 }
 
-fn replicas(
-    Replicas {
+fn replicas(replicas: Replicas) -> Check {
+    const NAME: &str = "replicas";
+    let Replicas {
         following,
         synchronous,
         is_waited_for,
         is_synced,
-    }: Replicas,
-) -> Check {
-    const NAME: &str = "replicas";
+    } = replicas;
     let check = match (following, synchronous) {
         _ if !is_synced => Check::bad(NAME, "doctor-replicas-no-fsync"),
         (0, _) if is_waited_for => Check::bad(NAME, "doctor-replicas-missing"),

@@ -3,10 +3,10 @@
 //! Libraries put peers, addresses, paths and whole messages into their warnings. So a line is made
 //! only of what was compiled into the program: the module, the line number, and the text if it is a
 //! constant. `tracing` does not tell whether a text is constant, so its events show only their
-//! place.
+//! location.
 //!
-//! A stranger can provoke some warnings at will. Each place is therefore logged only when its count
-//! doubles, so a billion warnings take 30 lines.
+//! A stranger can provoke some warnings at will. Each location is therefore logged only when its
+//! count doubles, so a billion warnings take 30 lines.
 
 use std::{
     collections::BTreeMap,

@@ -16,6 +16,7 @@ use crate::{
 /// The end of a line that is long enough to announce a literal, as in `{4294967295}` with its CRLF.
 const TAIL_BYTES: usize = 16;
 
+/// An IMAP connection on which one command runs at a time.
 pub struct Connection<S> {
     stream: BufReader<S>,
     tag: u32,
@@ -31,19 +32,18 @@ pub struct Connection<S> {
 
 impl<S: AsyncRead + AsyncWrite + Unpin> Connection<S> {
     pub fn new(stream: S) -> Self {
-        let stream = BufReader::with_capacity(64 << 10, stream);
-        let most = RESPONSE_MAX_BYTES;
         Self {
-            stream,
+            stream: BufReader::with_capacity(64 << 10, stream),
             tag: 0,
-            command_max_bytes: most,
-            left_bytes: most,
+            command_max_bytes: RESPONSE_MAX_BYTES,
+            left_bytes: RESPONSE_MAX_BYTES,
             has_skipped: false,
             is_spent: false,
             may_identify: false,
         }
     }
 
+    /// Raises the limit of what one command may read, which is low before the login.
     pub fn allow_large_answers(&mut self) {
         self.command_max_bytes = COMMAND_MAX_BYTES;
     }
@@ -72,24 +72,25 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Connection<S> {
         }
     }
 
-    /// Runs a command, and shows `note` each untagged response of up to `max_bytes`, without its
-    /// `* `.
+    /// Runs a command, and passes each untagged response of up to `max_bytes` to `on_response`,
+    /// without its `* `.
     pub async fn ask(
         &mut self,
         command: &str,
         max_bytes: usize,
-        note: impl FnMut(&[u8]),
+        on_response: impl FnMut(&[u8]),
     ) -> Result<(), Error> {
-        timeout(COMMAND_WITHIN, self.run(command, None, max_bytes, note)).await?
+        timeout(
+            COMMAND_WITHIN,
+            self.run(command, None, max_bytes, on_response),
+        )
+        .await?
     }
 
     /// Runs a command whose last argument is sent once the server asks for it.
     pub async fn hand_over(&mut self, command: &str, argument: &[u8]) -> Result<(), Error> {
-        timeout(
-            COMMAND_WITHIN,
-            self.run(command, Some(argument), RESPONSE_MAX_BYTES, |_| {}),
-        )
-        .await?
+        let running = self.run(command, Some(argument), RESPONSE_MAX_BYTES, |_| {});
+        timeout(COMMAND_WITHIN, running).await?
     }
 
     async fn run(
@@ -97,7 +98,7 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Connection<S> {
         command: &str,
         mut argument: Option<&[u8]>,
         max_bytes: usize,
-        mut note: impl FnMut(&[u8]),
+        mut on_response: impl FnMut(&[u8]),
     ) -> Result<(), Error> {
         // Every command passes here, so no name can end its line and begin another.
         if command.contains(['\r', '\n', '\0']) {
@@ -112,25 +113,20 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Connection<S> {
         self.has_skipped = false;
         let tag = format!("a{} ", self.tag);
         self.write(format!("{tag}{command}\r\n").as_bytes()).await?;
+
         loop {
             let Some(line) = self.response(max_bytes).await? else {
                 self.has_skipped = true;
                 continue;
             };
             if let Some(untagged) = after(&line, "* ") {
-                note(untagged);
+                on_response(untagged);
             } else if let Some(status) = after(&line, &tag) {
                 self.is_spent = false;
-                let said = status
-                    .splitn(2, |byte| *byte == b' ')
-                    .nth(1)
-                    .unwrap_or_default();
-                return after(status, "OK")
-                    .map(drop)
-                    .ok_or_else(|| Error::rejected(said));
+                return parse_completion(status);
             } else if line.starts_with(b"+") {
-                self.write(argument.take().ok_or(Error::Misbehaved)?)
-                    .await?;
+                let argument = argument.take().ok_or(Error::Misbehaved)?;
+                self.write(argument).await?;
                 self.write(b"\r\n").await?;
             } else if !line.is_empty() {
                 return Err(Error::Misbehaved);
@@ -143,60 +139,77 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Connection<S> {
         Ok(self.stream.flush().await?)
     }
 
-    /// One response with its literals, without the last line end. `None` if it was longer than
-    /// `max_bytes`.
+    /// Reads one response with its literals, without the last line ending. `None` if it was longer
+    /// than `max_bytes`.
     async fn response(&mut self, max_bytes: usize) -> Result<Option<Vec<u8>>, Error> {
-        let mut kept = Some(Vec::new());
-        let mut tail = Vec::new();
-        let mut literal_bytes = 0;
+        // It becomes `None` when it is too long. The rest is then read and dropped.
+        let mut response = Some(Vec::new());
+        let mut line_tail = Vec::new();
+        let mut literal_remaining = 0;
         loop {
             let arrived = timeout(SILENCE_MAX, self.stream.fill_buf()).await??;
-            let line_bytes = || {
-                arrived
-                    .iter()
-                    .position(|byte| *byte == b'\n')
-                    .map_or(arrived.len(), |at| at + 1)
-            };
-            let count = if literal_bytes > 0 {
-                arrived.len().min(literal_bytes)
-            } else {
-                line_bytes()
-            };
+            let chunk = next_chunk(arrived, literal_remaining);
+            let count = chunk.len();
             if count == 0 {
                 return Err(Error::Unreachable);
             }
-
             self.left_bytes = self
                 .left_bytes
                 .checked_sub(count)
                 .ok_or(Error::Misbehaved)?;
-            kept.take_if(|kept| kept.len() + count > max_bytes);
-            kept.iter_mut()
-                .for_each(|kept| kept.extend_from_slice(&arrived[..count]));
-            if literal_bytes > 0 {
-                literal_bytes -= count;
-            } else {
-                tail.extend_from_slice(&arrived[count.saturating_sub(TAIL_BYTES)..count]);
-                tail.drain(..tail.len().saturating_sub(TAIL_BYTES));
-            }
 
+            match &mut response {
+                Some(bytes) if bytes.len() + count <= max_bytes => bytes.extend_from_slice(chunk),
+                _ => response = None,
+            }
+            if literal_remaining > 0 {
+                literal_remaining -= count;
+            } else {
+                line_tail.extend_from_slice(&chunk[count.saturating_sub(TAIL_BYTES)..]);
+                line_tail.drain(..line_tail.len().saturating_sub(TAIL_BYTES));
+            }
             self.stream.consume(count);
-            if tail.ends_with(b"\n") {
-                let Some(announced) = literal(&std::mem::take(&mut tail)) else {
-                    kept.iter_mut()
-                        .for_each(|kept| kept.truncate(kept.trim_ascii_end().len()));
-                    return Ok(kept);
-                };
-                literal_bytes = Some(announced)
-                    .filter(|bytes| *bytes <= self.left_bytes)
-                    .ok_or(Error::Misbehaved)?;
+
+            if line_tail.ends_with(b"\n") {
+                match literal(&line_tail) {
+                    Some(length) if length <= self.left_bytes => literal_remaining = length,
+                    Some(_) => return Err(Error::Misbehaved),
+                    None => break,
+                }
+                line_tail.clear();
             }
         }
+
+        if let Some(bytes) = &mut response {
+            bytes.truncate(bytes.trim_ascii_end().len());
+        }
+        Ok(response)
     }
 }
 
-/// The length that a line announces at its end.
+/// The bytes that belong to the current literal, or else to the current line.
+fn next_chunk(arrived: &[u8], literal_remaining: usize) -> &[u8] {
+    if literal_remaining > 0 {
+        return &arrived[..arrived.len().min(literal_remaining)];
+    }
+    match arrived.iter().position(|byte| *byte == b'\n') {
+        Some(line_feed) => &arrived[..=line_feed],
+        None => arrived,
+    }
+}
+
+/// Reads what follows the tag in a command's last response, such as `OK done` or `NO reason`.
+fn parse_completion(status: &[u8]) -> Result<(), Error> {
+    if after(status, "OK").is_some() {
+        return Ok(());
+    }
+    let reason = status.splitn(2, |byte| *byte == b' ').nth(1);
+    Err(Error::rejected(reason.unwrap_or_default()))
+}
+
+/// The length of the literal that a line announces at its end.
 fn literal(tail: &[u8]) -> Option<usize> {
     let tail = tail.strip_suffix(b"}\r\n")?;
-    Some(number(&tail[tail.iter().rposition(|byte| *byte == b'{')? + 1..])? as usize)
+    let brace = tail.iter().rposition(|byte| *byte == b'{')?;
+    Some(number(&tail[brace + 1..])? as usize)
 }

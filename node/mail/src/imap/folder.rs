@@ -1,10 +1,11 @@
-//! A mailbox's folders, and what each is for.
+//! A mail account's folders, and what each is for.
 
 use data_encoding::BASE64_NOPAD;
 
 use super::value::Value;
 use crate::limits::NAME_MAX_BYTES;
 
+/// A folder that can hold mail.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Folder {
     /// The name as the server writes it.
@@ -12,6 +13,7 @@ pub struct Folder {
     pub role: Role,
 }
 
+/// What a folder is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
     Inbox,
@@ -32,21 +34,24 @@ const ROLES: [(Role, &str, &str); 7] = [
     (
         Role::Sent,
         "\\Sent",
-        "sent|sent items|sent messages|sent mail|envoyés|éléments envoyés|messages envoyés|gesendet",
+        "sent|sent items|sent messages|sent mail|envoyés|éléments envoyés|messages envoyés|\
+         gesendet",
     ),
     (
         Role::Junk,
         "\\Junk",
-        "junk|spam|junk e mail|junk email|junk mail|bulk|bulk mail|quarantaine|indésirables|courrier indésirable|\
-         pourriel|pourriels|spamverdacht|unerwünscht|correo no deseado|posta indesiderata|ongewenste e mail|\
-         lixo eletrônico|lixo eletrónico|skräppost|wiadomości śmieci|спам|迷惑メール|垃圾邮件",
+        "junk|spam|junk e mail|junk email|junk mail|bulk|bulk mail|quarantaine|indésirables|\
+         courrier indésirable|pourriel|pourriels|spamverdacht|unerwünscht|correo no deseado|\
+         posta indesiderata|ongewenste e mail|lixo eletrônico|lixo eletrónico|skräppost|\
+         wiadomości śmieci|спам|迷惑メール|垃圾邮件",
     ),
     (
         Role::Trash,
         "\\Trash",
-        "trash|bin|deleted|deleted items|deleted messages|corbeille|éléments supprimés|papierkorb|gelöscht|\
-         gelöschte elemente|gelöschte objekte|papelera|elementos eliminados|cestino|posta eliminata|prullenbak|\
-         verwijderde items|lixeira|itens excluídos|papperskorg|kosz|корзина|ゴミ箱|已删除",
+        "trash|bin|deleted|deleted items|deleted messages|corbeille|éléments supprimés|papierkorb|\
+         gelöscht|gelöschte elemente|gelöschte objekte|papelera|elementos eliminados|cestino|\
+         posta eliminata|prullenbak|verwijderde items|lixeira|itens excluídos|papperskorg|kosz|\
+         корзина|ゴミ箱|已删除",
     ),
     (Role::Drafts, "\\Drafts", "drafts|draft|brouillons|entwürfe"),
     (Role::All, "\\All", ""),
@@ -58,17 +63,12 @@ impl Role {
     /// The role that a folder of this name usually has.
     #[must_use]
     pub fn usual_for(name: &str) -> Self {
-        let name = Folder {
-            name: name.to_owned(),
-            role: Self::Other,
-        }
-        .shown()
-        .to_lowercase()
-        .replace(['-', '_'], " ");
+        let name = decode_name(name).to_lowercase().replace(['-', '_'], " ");
         let name = ["inbox.", "inbox/"]
             .iter()
             .find_map(|parent| name.strip_prefix(parent))
             .unwrap_or(&name);
+
         let found = ROLES
             .iter()
             .find(|(_, _, names)| names.split_terminator('|').any(|usual| usual == name));
@@ -77,74 +77,77 @@ impl Role {
 }
 
 impl Folder {
-    /// The name for people. Servers write other letters than ASCII's in a form of UTF-7.
+    /// The name for people.
     #[must_use]
     pub fn shown(&self) -> String {
-        let decoded = |piece: &str| {
-            let (encoded, plain) = piece.split_once('-')?;
-            let bytes = BASE64_NOPAD
-                .decode(encoded.replace(',', "/").as_bytes())
-                .ok()?;
-            let units: Vec<u16> = bytes
-                .as_chunks()
-                .0
-                .iter()
-                .copied()
-                .map(u16::from_be_bytes)
-                .collect();
-
-            Some(
-                if encoded.is_empty() {
-                    "&".to_owned()
-                } else {
-                    String::from_utf16_lossy(&units)
-                } + plain,
-            )
-        };
-        let mut pieces = self.name.split('&');
-        let first = pieces.next().unwrap_or_default().to_owned();
-        let name = pieces.fold(first, |name, piece| {
-            name + &decoded(piece).unwrap_or_else(|| format!("&{piece}"))
-        });
-        name.replace(char::is_control, " ")
+        decode_name(&self.name)
     }
+}
+
+/// Decodes the modified UTF-7 in which servers write letters beyond ASCII (RFC 3501 §5.1.3). What
+/// is malformed stays as it is.
+fn decode_name(encoded: &str) -> String {
+    let mut pieces = encoded.split('&');
+    let mut name = pieces.next().unwrap_or_default().to_owned();
+    for piece in pieces {
+        name += &decode_shifted(piece).unwrap_or_else(|| format!("&{piece}"));
+    }
+    name.replace(char::is_control, " ")
+}
+
+/// Decodes what follows an `&`: Base64 of UTF-16 up to a `-`, and then plain text.
+fn decode_shifted(piece: &str) -> Option<String> {
+    let (encoded, plain) = piece.split_once('-')?;
+    if encoded.is_empty() {
+        return Some(format!("&{plain}"));
+    }
+
+    let bytes = BASE64_NOPAD
+        .decode(encoded.replace(',', "/").as_bytes())
+        .ok()?;
+    let (pairs, _) = bytes.as_chunks();
+    let units: Vec<u16> = pairs.iter().copied().map(u16::from_be_bytes).collect();
+    Some(String::from_utf16_lossy(&units) + plain)
 }
 
 /// The folder of a `LIST` response, if it can hold mail.
 pub fn listed(response: &[u8]) -> Option<Folder> {
     let values = Value::read_all(response)?;
-    let [word, Value::List(attributes), _, name, ..] = &values[..] else {
+    let [keyword, Value::List(attributes), _, name, ..] = &values[..] else {
         return None;
     };
+    let has = |name| attributes.iter().any(|attribute| attribute.is(name));
+    if !keyword.is("LIST") || has("\\Noselect") || has("\\NonExistent") {
+        return None;
+    }
 
-    let has = |attribute| attributes.iter().any(|one| one.is(attribute));
     let name = str::from_utf8(name.bytes()?).ok()?;
-    let is_usable = name.len() <= NAME_MAX_BYTES && !name.contains(char::is_control);
-    let role = ROLES
-        .iter()
-        .find(|(_, attribute, _)| has(attribute))
-        .map_or(Role::Other, |(role, ..)| *role);
+    if name.len() > NAME_MAX_BYTES || name.contains(char::is_control) {
+        return None;
+    }
+
     let role = if name.eq_ignore_ascii_case("INBOX") {
         Role::Inbox
     } else {
-        role
+        let found = ROLES.iter().find(|(_, attribute, _)| has(attribute));
+        found.map_or(Role::Other, |(role, ..)| *role)
     };
-    (word.is("LIST") && is_usable && !has("\\Noselect") && !has("\\NonExistent")).then(|| Folder {
+    Some(Folder {
         name: name.to_owned(),
         role,
     })
 }
 
-/// Goes by the name for each role that no attribute gave, and puts the inbox first.
+/// Guesses from the names each role that no attribute gave, and puts the inbox first.
 pub fn with_roles(mut folders: Vec<Folder>) -> Vec<Folder> {
-    let given = Vec::from_iter(folders.iter().map(|folder| folder.role));
+    let declared: Vec<Role> = folders.iter().map(|folder| folder.role).collect();
     for folder in folders
         .iter_mut()
         .filter(|folder| folder.role == Role::Other)
     {
-        let usual = Role::usual_for(&folder.name);
-        if !given.contains(&usual) {
-            folder.role = usual;
+        let guess = Role::usual_for(&folder.name);
+        if !declared.contains(&guess) {
+            folder.role = guess;
         }
     }
 

@@ -1,8 +1,9 @@
-//! What a server tells about a mail without its body.
+//! What a server reports about a mail without its body.
 
 use super::value::{Fetched, Value};
 use crate::limits::HEADER_MAX_BYTES;
 
+/// A mail's header, with its size and its time of arrival.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Head {
     pub uid: u32,
@@ -21,15 +22,15 @@ impl Head {
     pub fn read(response: &[u8]) -> Option<Self> {
         let fetched = Fetched::read(response)?;
         let header = fetched.body()?;
-        let time =
+        let parse_time =
             |text: &[u8]| jiff::Timestamp::strptime("%d-%b-%Y %H:%M:%S %z", text.trim_ascii()).ok();
         Some(Self {
             uid: fetched.number("UID")?,
             arrived: fetched
                 .item("INTERNALDATE")
                 .and_then(Value::bytes)
-                .and_then(time)
-                .map(|at| at.as_second()),
+                .and_then(parse_time)
+                .map(|time| time.as_second()),
             size: fetched.number("RFC822.SIZE").unwrap_or_default(),
             header: header[..header.len().min(HEADER_MAX_BYTES)].to_vec(),
             may_have_files: fetched
@@ -40,27 +41,26 @@ impl Head {
     }
 }
 
-/// A multipart begins with its children. The depth is bounded by that of the values.
+/// Inspects a `BODYSTRUCTURE`. The depth of the recursion is bounded by that of the values.
 fn may_have_files(body: &[Value<'_>]) -> bool {
-    let is_name = |key: &Value<'_>| {
-        key.bytes()
-            .is_some_and(|key| key.to_ascii_lowercase().starts_with(b"name"))
-    };
     match body {
+        // A multipart begins with its children.
         [Value::List(_), ..] => body.iter().map_while(Value::list).any(may_have_files),
         [kind, subtype, rest @ ..]
-            if kind.is("text") && ["plain", "html"].iter().any(|it| subtype.is(it)) =>
+            if kind.is("text") && (subtype.is("plain") || subtype.is("html")) =>
         {
-            let mut lists = rest.iter().filter_map(Value::list);
-            lists.any(|list| {
-                list.iter()
-                    .step_by(2)
-                    .any(|key| is_name(key) || key.is("attachment"))
-            })
+            rest.iter().filter_map(Value::list).any(marks_attachment)
         }
-        [kind, ..] => !["image", "audio", "video"].iter().any(|it| kind.is(it)),
+        [kind, ..] => !(kind.is("image") || kind.is("audio") || kind.is("video")),
         [] => true,
     }
+}
+
+/// Whether a part's parameters give it a file name, or its disposition makes it an attachment.
+fn marks_attachment(list: &[Value<'_>]) -> bool {
+    let is_name = |key: &[u8]| key.to_ascii_lowercase().starts_with(b"name");
+    let mut keys = list.iter().step_by(2);
+    keys.any(|key| key.bytes().is_some_and(is_name) || key.is("attachment"))
 }
 
 #[cfg(test)]

@@ -6,6 +6,7 @@ use std::borrow::Cow;
 
 use crate::limits::{DEPTH_MAX, VALUES_MAX};
 
+/// One value of a response.
 pub enum Value<'a> {
     Atom(&'a [u8]),
     Text(Cow<'a, [u8]>),
@@ -15,11 +16,11 @@ pub enum Value<'a> {
 impl<'a> Value<'a> {
     /// `None` if the response is malformed, nests too deeply, or has too many values.
     pub fn read_all(response: &'a [u8]) -> Option<Vec<Self>> {
-        Reader {
+        let mut reader = Reader {
             rest: response,
             values_left: VALUES_MAX,
-        }
-        .list(0)
+        };
+        reader.list(0)
     }
 
     /// The bytes of a string or an atom. `NIL` has none.
@@ -39,9 +40,10 @@ impl<'a> Value<'a> {
         }
     }
 
-    pub fn is(&self, word: &str) -> bool {
+    /// Whether it is this text, in any case.
+    pub fn is(&self, text: &str) -> bool {
         self.bytes()
-            .is_some_and(|bytes| bytes.eq_ignore_ascii_case(word.as_bytes()))
+            .is_some_and(|bytes| bytes.eq_ignore_ascii_case(text.as_bytes()))
     }
 }
 
@@ -51,12 +53,13 @@ struct Reader<'a> {
 }
 
 impl<'a> Reader<'a> {
+    /// Reads values up to the closing parenthesis, or at depth 0 up to the end.
     fn list(&mut self, depth: usize) -> Option<Vec<Value<'a>>> {
         let mut values = Vec::new();
         loop {
             self.rest = self.rest.trim_ascii_start();
             self.values_left = self.values_left.checked_sub(1)?;
-            values.push(match self.rest.first() {
+            let value = match self.rest.first() {
                 None => return (depth == 0).then_some(values),
                 Some(b')') => {
                     self.take(1)?;
@@ -72,7 +75,8 @@ impl<'a> Reader<'a> {
                 Some(b'"') => Value::Text(self.quoted()?.into()),
                 Some(b'{') => Value::Text(self.literal()?.into()),
                 Some(_) => Value::Atom(self.take_until(b" ()")?),
-            });
+            };
+            values.push(value);
         }
     }
 
@@ -81,12 +85,8 @@ impl<'a> Reader<'a> {
     }
 
     fn take_until(&mut self, ends: &[u8]) -> Option<&'a [u8]> {
-        self.take(
-            self.rest
-                .iter()
-                .position(|byte| ends.contains(byte))
-                .unwrap_or(self.rest.len()),
-        )
+        let end = self.rest.iter().position(|byte| ends.contains(byte));
+        self.take(end.unwrap_or(self.rest.len()))
     }
 
     fn quoted(&mut self) -> Option<Vec<u8>> {
@@ -97,10 +97,12 @@ impl<'a> Reader<'a> {
             if self.take(1)? == b"\"" {
                 return Some(text);
             }
+            // It was a backslash, which escapes the next byte.
             text.extend(self.take(1)?);
         }
     }
 
+    /// Reads `{LENGTH}`, a line ending, and that many bytes.
     fn literal(&mut self) -> Option<&'a [u8]> {
         let count = number(&self.take_until(b"}")?[1..])?;
         self.take(3).filter(|end| *end == b"}\r\n")?;
@@ -112,25 +114,22 @@ impl<'a> Reader<'a> {
 pub struct Fetched<'a>(Vec<Value<'a>>);
 
 impl<'a> Fetched<'a> {
+    /// Returns `None` for any other response.
     pub fn read(response: &'a [u8]) -> Option<Self> {
         match <[Value<'a>; 3]>::try_from(Value::read_all(response)?).ok()? {
-            [_, word, Value::List(items)] if word.is("FETCH") => Some(Self(items)),
+            [_, keyword, Value::List(items)] if keyword.is("FETCH") => Some(Self(items)),
             _ => None,
         }
     }
 
-    /// The value of the first item whose name begins so.
-    pub fn item(&self, beginning: &str) -> Option<&Value<'a>> {
-        let is_it = |name: &Value<'_>| {
+    /// The value of the first item whose name has this prefix.
+    pub fn item(&self, prefix: &str) -> Option<&Value<'a>> {
+        let (pairs, _) = self.0.as_chunks();
+        let [_, value] = pairs.iter().find(|[name, _]| {
             name.bytes()
-                .and_then(|name| after(name, beginning))
-                .is_some()
-        };
-        self.0
-            .as_chunks()
-            .0
-            .iter()
-            .find_map(|[name, value]| is_it(name).then_some(value))
+                .is_some_and(|name| after(name, prefix).is_some())
+        })?;
+        Some(value)
     }
 
     pub fn number(&self, name: &str) -> Option<u32> {
@@ -143,11 +142,11 @@ impl<'a> Fetched<'a> {
     }
 }
 
-/// What follows this beginning, in any case.
-pub fn after<'a>(line: &'a [u8], beginning: &str) -> Option<&'a [u8]> {
-    let (first, rest) = line.split_at_checked(beginning.len())?;
+/// What follows this prefix, in any case.
+pub fn after<'a>(line: &'a [u8], prefix: &str) -> Option<&'a [u8]> {
+    let (first, rest) = line.split_at_checked(prefix.len())?;
     first
-        .eq_ignore_ascii_case(beginning.as_bytes())
+        .eq_ignore_ascii_case(prefix.as_bytes())
         .then_some(rest)
 }
 
@@ -155,6 +154,7 @@ pub fn number(digits: &[u8]) -> Option<u32> {
     str::from_utf8(digits).ok()?.parse().ok()
 }
 
+/// Writes a text as a quoted string.
 pub fn quoted(text: &str) -> String {
     format!("\"{}\"", text.replace('\\', "\\\\").replace('"', "\\\""))
 }

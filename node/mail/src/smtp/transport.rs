@@ -11,8 +11,8 @@ use std::{
 use lettre::transport::smtp::client::AsyncTokioStream;
 use tokio::{
     io::{
-        AsyncBufReadExt, AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, BufReader, Chain,
-        ReadBuf,
+        AsyncBufRead, AsyncBufReadExt, AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt,
+        BufReader, Chain, ReadBuf, Split,
     },
     net::TcpStream,
 };
@@ -26,6 +26,7 @@ use crate::{Error, Security, Server, limits::RESPONSE_MAX_BYTES, tls};
 #[derive(Debug)]
 pub struct Transport(Chain<&'static [u8], TlsStream<TcpStream>>);
 
+/// Connects to a server, and makes the TLS handshake.
 pub async fn open(server: &Server, ca: Option<&str>) -> Result<Transport, Error> {
     let mut stream = TcpStream::connect((&*server.host, server.port)).await?;
     let mut greeting = &b""[..];
@@ -33,37 +34,50 @@ pub async fn open(server: &Server, ca: Option<&str>) -> Result<Transport, Error>
         start_tls(&mut stream).await?;
         greeting = b"220 ready\r\n";
     }
-    Ok(Transport(
-        greeting.chain(tls::handshake(stream, &server.host, ca).await?),
-    ))
+
+    let encrypted = tls::handshake(stream, &server.host, ca).await?;
+    Ok(Transport(greeting.chain(encrypted)))
 }
 
 /// Asks for TLS (RFC 3207). Whatever else came in the clear is dropped with the buffer.
 async fn start_tls(stream: &mut TcpStream) -> Result<(), Error> {
     let (reading, mut writing) = stream.split();
     let mut lines = BufReader::new(reading.take(RESPONSE_MAX_BYTES as u64)).split(b'\n');
-    let hello = format!("EHLO {HELLO}\r\n");
-    for (command, refusal) in [
-        ("", Error::Unreachable),
-        (&hello, Error::NoTls),
-        ("STARTTLS\r\n", Error::NoTls),
-    ] {
-        writing.write_all(command.as_bytes()).await?;
-        let mut offers_tls = false;
-        loop {
-            let line = lines.next_segment().await?.ok_or(Error::Unreachable)?;
-            offers_tls |= line
-                .get(4..)
-                .is_some_and(|offer| offer.trim_ascii().eq_ignore_ascii_case(b"STARTTLS"));
-            match line[..] {
-                [b'2', _, _, b'-', ..] => {}
-                [b'2', _, _, ..] if command != hello || offers_tls => break,
-                [b'2' | b'4' | b'5', _, _, ..] => return Err(refusal),
-                _ => return Err(Error::Misbehaved),
-            }
+
+    read_reply(&mut lines, Error::Unreachable).await?;
+
+    writing
+        .write_all(format!("EHLO {HELLO}\r\n").as_bytes())
+        .await?;
+    let offers_tls = read_reply(&mut lines, Error::NoTls).await?;
+    if !offers_tls {
+        return Err(Error::NoTls);
+    }
+
+    writing.write_all(b"STARTTLS\r\n").await?;
+    read_reply(&mut lines, Error::NoTls).await?;
+    Ok(())
+}
+
+/// Reads all lines of a positive reply, and returns whether one of them offers STARTTLS. A negative
+/// reply gives `refusal`.
+async fn read_reply(
+    lines: &mut Split<impl AsyncBufRead + Unpin>,
+    refusal: Error,
+) -> Result<bool, Error> {
+    let mut offers_tls = false;
+    loop {
+        let line = lines.next_segment().await?.ok_or(Error::Unreachable)?;
+        offers_tls |= line
+            .get(4..)
+            .is_some_and(|offer| offer.trim_ascii().eq_ignore_ascii_case(b"STARTTLS"));
+        match line[..] {
+            [b'2', _, _, b'-', ..] => {}
+            [b'2', _, _, ..] => return Ok(offers_tls),
+            [b'4' | b'5', _, _, ..] => return Err(refusal),
+            _ => return Err(Error::Misbehaved),
         }
     }
-    Ok(())
 }
 
 impl Transport {
@@ -74,7 +88,9 @@ impl Transport {
 
 impl AsyncTokioStream for Transport {
     fn peer_addr(&self) -> io::Result<SocketAddr> {
-        self.0.get_ref().1.get_ref().0.peer_addr()
+        let (_, tls) = self.0.get_ref();
+        let (tcp, _) = tls.get_ref();
+        tcp.peer_addr()
     }
 }
 
@@ -82,9 +98,9 @@ impl AsyncRead for Transport {
     fn poll_read(
         self: Pin<&mut Self>,
         context: &mut Context<'_>,
-        into: &mut ReadBuf<'_>,
+        buffer: &mut ReadBuf<'_>,
     ) -> Poll<io::Result<()>> {
-        Pin::new(&mut self.get_mut().0).poll_read(context, into)
+        Pin::new(&mut self.get_mut().0).poll_read(context, buffer)
     }
 }
 

@@ -39,7 +39,7 @@ pub(super) struct Seat {
     pub(super) peer: PeerId,
     /// Whether that key has answered under this link's address.
     pub(super) is_confirmed: bool,
-    /// The seat ends when this closes.
+    /// The link's queue of messages. The peer is no longer admitted once this closes.
     pub(super) heard: mpsc::Sender<Heard>,
     pub(super) signals: Arc<Signals>,
 }
@@ -61,12 +61,16 @@ pub(super) struct Heard {
     pub(super) bytes: Vec<u8>,
 }
 
+/// The answer to a request, or why there is none.
 pub(super) type Outcome = Result<Vec<u8>, OutboundFailure>;
 
+/// What the other tasks ask of the driver.
 pub(super) enum Command {
+    /// Lets a linked market connect.
     Admit(MarketUrl, Seat),
     /// Sends a request, and dials first if it must.
     Ask(PeerId, Vec<Multiaddr>, Request, oneshot::Sender<Outcome>),
+    /// Tells gossipsub whether to forward a message.
     Judge(MessageId, PeerId, MessageAcceptance),
     /// Subscribes to a board, and publishes a notice of our own if one is given.
     Share(String, Option<Vec<u8>>),
@@ -77,6 +81,7 @@ pub(super) enum Command {
 /// An encoded page, and the request that it answers.
 type ReadyPage = (ResponseChannel<Vec<u8>>, Vec<u8>);
 
+/// The task that owns the swarm.
 pub(super) struct Driver {
     swarm: Swarm<Behaviour>,
     topics: Topics,
@@ -126,19 +131,15 @@ impl Driver {
                 // From our listening port, two markets that dial at once would meet as two callers,
                 // and fail. The dial is refused if we are connected, and any other failure reaches
                 // the request.
-                let _ = self.swarm.dial(
-                    DialOpts::peer_id(peer)
-                        .allocate_new_port()
-                        .addresses(addresses)
-                        .build(),
-                );
-                self.asked.insert(
-                    self.swarm
-                        .behaviour_mut()
-                        .catch_up
-                        .send_request(&peer, request.encode()),
-                    reply,
-                );
+                let dial = DialOpts::peer_id(peer)
+                    .allocate_new_port()
+                    .addresses(addresses)
+                    .build();
+                let _ = self.swarm.dial(dial);
+
+                let catch_up = &mut self.swarm.behaviour_mut().catch_up;
+                let request_id = catch_up.send_request(&peer, request.encode());
+                self.asked.insert(request_id, reply);
             }
             Command::Judge(id, from, verdict) => self.judge(&id, &from, verdict),
             Command::Share(board, notice) => {
@@ -163,13 +164,14 @@ impl Driver {
         }
     }
 
-    /// Lets in the keys of the seats, and hangs up on all others.
+    /// Allows the keys of the linked markets, and disconnects all others.
     fn admit(&mut self) {
         self.seats.retain(|_, seat| !seat.heard.is_closed());
-        let wanted: HashSet<PeerId> = self.seats.values().map(|seat| seat.peer).collect();
+        let admitted: HashSet<PeerId> = self.seats.values().map(|seat| seat.peer).collect();
         let linked = &mut self.swarm.behaviour_mut().linked;
-        for peer in linked.allowed_peers() ^ &wanted {
-            if wanted.contains(&peer) {
+        // `^` gives the peers that are in only one of the two sets.
+        for peer in linked.allowed_peers() ^ &admitted {
+            if admitted.contains(&peer) {
                 linked.allow_peer(peer);
             } else {
                 linked.disallow_peer(peer);
@@ -222,19 +224,23 @@ impl Driver {
         }
     }
 
-    fn hear(&mut self, heard: Heard) {
-        let id = heard.id.clone();
-        let from = heard.from;
+    /// Queues a message for its link's task. One that exceeds the quota or the queue is ignored.
+    fn hear(&mut self, message: Heard) {
+        let id = message.id.clone();
+        let from = message.from;
         let is_flood = self
             .gossiped
             .charge(from, 1, self.context.outside.now())
             .is_err();
-        let is_queued = self.seat(from).is_some_and(|(_, seat)| {
-            if is_flood {
-                seat.signals.flood.notify_one();
+
+        let is_queued = match self.seat(from) {
+            Some((_, linked)) if is_flood => {
+                linked.signals.flood.notify_one();
+                false
             }
-            !is_flood && seat.heard.try_send(heard).is_ok()
-        });
+            Some((_, linked)) => linked.heard.try_send(message).is_ok(),
+            None => false,
+        };
         if !is_queued {
             self.judge(&id, &from, MessageAcceptance::Ignore);
         }
@@ -270,7 +276,7 @@ impl Driver {
         }
     }
 
-    /// Dropping the channel refuses the request.
+    /// Answers a linked market's request. Dropping the channel refuses it.
     fn answer(&mut self, peer: PeerId, request: &[u8], channel: ResponseChannel<Vec<u8>>) {
         match Request::decode(request) {
             Ok(Request::News) => {
@@ -287,10 +293,10 @@ impl Driver {
                 countries,
                 categories,
             }) => {
-                let Some((asker, seat)) = self.seat(peer) else {
+                let Some((asker, linked)) = self.seat(peer) else {
                     return;
                 };
-                let Ok(turn) = Arc::clone(&seat.signals.serving).try_acquire_owned() else {
+                let Ok(permit) = Arc::clone(&linked.signals.serving).try_acquire_owned() else {
                     return;
                 };
 
@@ -301,7 +307,7 @@ impl Driver {
                     categories,
                 };
                 self.pages.spawn(async move {
-                    let _turn = turn;
+                    let _permit = permit;
                     sleep(PAGE_PACE).await;
                     let page = store
                         .look(move |ledger| ledger.page(&after, origin.as_ref(), &carried, &asker))
@@ -323,15 +329,16 @@ impl Driver {
     fn wake(&self, peer: PeerId) {
         self.seats
             .values()
-            .filter(|seat| seat.peer == peer)
-            .for_each(|seat| seat.signals.wake.notify_one());
+            .filter(|linked| linked.peer == peer)
+            .for_each(|linked| linked.signals.wake.notify_one());
     }
 
-    /// If two links name one key, it belongs to the one under whose address it answers.
+    /// Finds the link of a key. If two links name one key, it belongs to the one under whose
+    /// address it answers.
     fn seat(&self, peer: PeerId) -> Option<(&MarketUrl, &Seat)> {
         self.seats
             .iter()
-            .filter(|(_, seat)| seat.peer == peer)
-            .max_by_key(|(_, seat)| seat.is_confirmed)
+            .filter(|(_, linked)| linked.peer == peer)
+            .max_by_key(|(_, linked)| linked.is_confirmed)
     }
 }

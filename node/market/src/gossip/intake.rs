@@ -1,15 +1,14 @@
-//! Checks what one linked market brings, and stores what holds.
+//! Validates the notices that one linked market sends, and stores the valid ones.
 //!
 //! A notice counts if its signature verifies, its origin's own `GET /v1/market` names that key, its
-//! content is valid, and its seller's domain names the seller's key. The linked market's word
-//! counts for none of these.
+//! content is valid, and its seller's domain names the seller's key. The linked market is trusted
+//! for none of these.
 
 use std::{
     collections::{HashMap, HashSet},
     sync::{Arc, Mutex},
 };
 
-use allod_core::market::json::About;
 use allod_crypto::sha256;
 use allod_platform::locked;
 use allod_protocol::model::{
@@ -24,7 +23,7 @@ use super::swarm::peer_of;
 use crate::{
     context::{Context, Proofs},
     limits::{KEYS_MAX, LINK_CHECK_WAIT, LINK_CHECKS_A_DAY},
-    lookups::Lookups,
+    lookups::{Lookup, Lookups},
     notice::{Entry, Notice},
     refusal::{Answer, Refusal},
 };
@@ -57,18 +56,24 @@ pub(super) enum Verdict {
     /// It is over, banned, not carried here, or of a later version. An honest market may send such.
     Dropped,
     Invalid,
-    /// It may hold later. `is_all` if that goes for everything of this origin, so that reading on
-    /// is useless.
+    /// It may become valid later. `is_all` is set if that applies to every notice of this origin,
+    /// so that reading on is useless.
     PutOff {
         origin: MarketUrl,
         is_all: bool,
     },
 }
 
-/// A notice whose signature and content hold, with its place in its batch.
-type Checked = (usize, Notice, Entry);
+/// A notice whose signature and content are valid.
+struct CheckedNotice {
+    /// Its position in its batch.
+    index: usize,
+    notice: Notice,
+    entry: Entry,
+}
 
-/// Each link has its own fetches, so that one can't use up another's.
+/// Validates the notices of one link. Each link has its own fetches, so that one can't use up
+/// another's.
 pub(super) struct Intake {
     context: Arc<Context>,
     via: MarketUrl,
@@ -88,42 +93,54 @@ impl Intake {
         }
     }
 
-    /// Returns a verdict for each, once those that hold are durable.
+    /// Returns a verdict for each encoded notice, once the valid ones are durable.
     pub(super) async fn take(&self, batch: &[&[u8]]) -> Answer<Vec<Verdict>> {
         let hashes: Vec<[u8; 32]> = batch.iter().map(|bytes| sha256(&[bytes])).collect();
         let mut verdicts = vec![Verdict::Known; batch.len()];
+
         let mut checked = Vec::new();
         for (index, bytes) in batch.iter().enumerate() {
-            if !locked(&self.seen.0).contains(&hashes[index]) {
-                match self.check(bytes) {
-                    Ok((notice, entry)) => checked.push((index, notice, entry)),
-                    Err(verdict) => verdicts[index] = verdict,
-                }
+            if locked(&self.seen.0).contains(&hashes[index]) {
+                continue;
+            }
+            match self.check(bytes) {
+                Ok((notice, entry)) => checked.push(CheckedNotice {
+                    index,
+                    notice,
+                    entry,
+                }),
+                Err(verdict) => verdicts[index] = verdict,
             }
         }
 
-        let vouched = self.of_their_origins(checked, &mut verdicts).await?;
-        let unproven = self.store(vouched, &mut verdicts).await?;
-        let claims = unproven
-            .iter()
-            .filter_map(|(.., entry)| entry.seller.as_ref());
-        let fetches: Vec<_> = claims
-            .filter_map(|claim| self.context.prove(&self.proofs, claim, ()).ok())
-            .collect();
-        if !fetches.is_empty() {
-            // The task goes on after the wait, so that a slow site's yes is there for the next try.
-            let _ = timeout(LINK_CHECK_WAIT, tokio::spawn(join_all(fetches))).await;
-        }
-
+        let authentic = self.of_their_origins(checked, &mut verdicts).await?;
+        let unproven = self.store(authentic, &mut verdicts).await?;
+        self.verify_sellers(&unproven).await;
         self.store(unproven, &mut verdicts).await?;
-        let stored = hashes
-            .iter()
-            .zip(&verdicts)
-            .filter(|(_, verdict)| matches!(verdict, Verdict::Stored | Verdict::Known));
-        stored.for_each(|(hash, _)| self.seen.add(*hash));
+
+        for (hash, verdict) in hashes.iter().zip(&verdicts) {
+            if matches!(verdict, Verdict::Stored | Verdict::Known) {
+                self.seen.add(*hash);
+            }
+        }
         Ok(verdicts)
     }
 
+    /// Asks the sellers' domains about their keys, and waits a moment for the answers.
+    async fn verify_sellers(&self, notices: &[CheckedNotice]) {
+        let fetches: Vec<_> = notices
+            .iter()
+            .filter_map(|checked| checked.entry.seller.as_ref())
+            .filter_map(|claim| self.context.prove(&self.proofs, claim, ()).ok())
+            .collect();
+        if !fetches.is_empty() {
+            // The task continues after the wait, so that a slow site's proof is there for the next
+            // try.
+            let _ = timeout(LINK_CHECK_WAIT, tokio::spawn(join_all(fetches))).await;
+        }
+    }
+
+    /// Decodes a notice, and checks its signature, its content, and that this market carries it.
     fn check(&self, bytes: &[u8]) -> Result<(Notice, Entry), Verdict> {
         let notice = Notice::decode(bytes).map_err(|error| match error {
             DecodeError::Newer(_) => Verdict::Dropped,
@@ -132,7 +149,7 @@ impl Intake {
         let entry = notice.checked().ok_or(Verdict::Invalid)?;
         let config = &self.context.config;
 
-        // Nobody can tell us what was posted here.
+        // Only we know what was posted here, so a notice in our name is dropped.
         let is_wanted = notice.statement.origin != config.url && config.carried.has(&entry.board);
         if is_wanted {
             Ok((notice, entry))
@@ -141,106 +158,125 @@ impl Intake {
         }
     }
 
-    /// Keeps the notices whose keys are those of their origins.
+    /// Returns the notices that are signed with their origins' keys, and sets the verdicts of the
+    /// others.
     async fn of_their_origins(
         &self,
-        mut checked: Vec<Checked>,
+        mut notices: Vec<CheckedNotice>,
         verdicts: &mut [Verdict],
-    ) -> Answer<Vec<Checked>> {
-        let named: HashSet<_> = checked
-            .iter()
-            .map(|(_, it, _)| (&it.statement.origin, &it.statement.key))
-            .collect();
-        let judged = join_all(named.into_iter().map(|(origin, key)| async move {
-            Ok(((origin.clone(), *key), self.doubt(origin, key).await?))
-        }));
-        let doubts: HashMap<_, _> = judged.await.into_iter().collect::<Answer<_>>()?;
-        checked.retain(|(index, notice, _)| {
-            let doubt = doubts
-                .get(&(notice.statement.origin.clone(), notice.statement.key))
-                .cloned()
-                .flatten();
-            doubt.map(|verdict| verdicts[*index] = verdict).is_none()
+    ) -> Answer<Vec<CheckedNotice>> {
+        let signer_of = |checked: &CheckedNotice| {
+            let statement = &checked.notice.statement;
+            (statement.origin.clone(), statement.key)
+        };
+        let signers: HashSet<_> = notices.iter().map(signer_of).collect();
+        let lookups = signers.iter().map(|(origin, key)| self.doubt(origin, key));
+        let outcomes = join_all(lookups).await;
+
+        let mut rejected = HashMap::new();
+        for (signer, outcome) in signers.iter().zip(outcomes) {
+            if let Some(verdict) = outcome? {
+                rejected.insert(signer.clone(), verdict);
+            }
+        }
+
+        notices.retain(|checked| match rejected.get(&signer_of(checked)) {
+            Some(verdict) => {
+                verdicts[checked.index] = verdict.clone();
+                false
+            }
+            None => true,
         });
-        Ok(checked)
+        Ok(notices)
     }
 
-    /// The verdict on the notices of this origin and key, unless that is the origin's key.
+    /// Returns `None` if this is the origin's key, and otherwise the verdict on what it signed.
     async fn doubt(&self, origin: &MarketUrl, key: &[u8; 32]) -> Answer<Option<Verdict>> {
-        let look = || {
+        let load_origin = || {
             let origin = origin.clone();
             self.context
                 .store
                 .look(move |ledger| ledger.origin(&origin))
         };
         let key = peer_of(key).map(PeerId::to_bytes);
-        let mut known = match look().await {
+        let mut known = match load_origin().await {
             Err(Refusal::Banned) => return Ok(Some(Verdict::Dropped)),
             known => known?,
         };
 
-        if known.key != key || !known.is_fresh {
+        let is_other_key = known.key != key;
+        if is_other_key || !known.is_fresh {
             let named_by = if known.is_linked {
                 NamedBy::Us { proxy: None }
             } else {
                 NamedBy::Others
             };
-            let context = Arc::clone(&self.context);
-            let via = self.via.clone();
-            let access = MarketAccess {
-                url: origin.clone(),
-                named_by,
-            };
-            let fetch = async move {
-                introduce(&context, access, via).await;
-            };
-
-            let fetch = self.keys.start(
-                (origin.clone(), origin.host()),
-                (),
-                self.context.outside.now(),
-                fetch,
-            );
-            if let (Ok(fetch), true) = (fetch, known.key != key) {
-                let _ = timeout(LINK_CHECK_WAIT, fetch).await;
-                known = look().await?;
+            let lookup = self.start_key_lookup(origin, named_by);
+            // A key that is merely stale stays good while it is refreshed.
+            if is_other_key && let Ok(lookup) = lookup {
+                let _ = timeout(LINK_CHECK_WAIT, lookup).await;
+                known = load_origin().await?;
             }
         }
 
+        if known.key.is_some() && known.key == key {
+            return Ok(None);
+        }
         // Another key is no proof of a lie, since a market that lost its disk has a new one.
-        let is_all = known.key.is_none();
-        Ok((is_all || known.key != key).then(|| Verdict::PutOff {
+        Ok(Some(Verdict::PutOff {
             origin: origin.clone(),
-            is_all,
+            is_all: known.key.is_none(),
         }))
     }
 
-    /// Returns those that lack only their seller's proof.
-    async fn store(&self, batch: Vec<Checked>, verdicts: &mut [Verdict]) -> Answer<Vec<Checked>> {
+    /// Starts to ask an origin for its key, or joins a recent lookup.
+    fn start_key_lookup(&self, origin: &MarketUrl, named_by: NamedBy) -> Answer<Lookup<()>> {
+        let context = Arc::clone(&self.context);
+        let via = self.via.clone();
+        let access = MarketAccess {
+            url: origin.clone(),
+            named_by,
+        };
+        let fetch = async move {
+            introduce(&context, access, via).await;
+        };
+
+        let now = self.context.outside.now();
+        self.keys
+            .start((origin.clone(), origin.host()), (), now, fetch)
+    }
+
+    /// Stores the notices and sets their verdicts. Returns those that lack only their seller's
+    /// proof.
+    async fn store(
+        &self,
+        batch: Vec<CheckedNotice>,
+        verdicts: &mut [Verdict],
+    ) -> Answer<Vec<CheckedNotice>> {
         if batch.is_empty() {
             return Ok(batch);
         }
 
         let via = self.via.clone();
-        let outcomes = self.context.store.change(move |ledger| {
-            let take = |it: Checked| {
-                (
-                    ledger.attempt(|ledger| ledger.take(&it.1, &it.2, Some(&via))),
-                    it,
-                )
-            };
-            Ok(batch.into_iter().map(take).collect::<Vec<_>>())
+        let storing = self.context.store.change(move |ledger| {
+            let mut outcomes = Vec::new();
+            for checked in batch {
+                let outcome = ledger
+                    .attempt(|ledger| ledger.take(&checked.notice, &checked.entry, Some(&via)));
+                outcomes.push((outcome, checked));
+            }
+            Ok(outcomes)
         });
-        let mut unproven = Vec::new();
 
-        for (outcome, checked) in outcomes.await? {
-            verdicts[checked.0] = match &outcome {
+        let mut unproven = Vec::new();
+        for (outcome, checked) in storing.await? {
+            verdicts[checked.index] = match &outcome {
                 Ok(true) => Verdict::Stored,
                 Ok(false) => Verdict::Known,
                 Err(Refusal::Over | Refusal::Banned) => Verdict::Dropped,
-                Err(why) => Verdict::PutOff {
-                    origin: checked.1.statement.origin.clone(),
-                    is_all: *why == Refusal::FULL,
+                Err(refusal) => Verdict::PutOff {
+                    origin: checked.notice.statement.origin.clone(),
+                    is_all: *refusal == Refusal::FULL,
                 },
             };
             if matches!(outcome, Err(Refusal::Unproven(_))) {
@@ -251,7 +287,7 @@ impl Intake {
     }
 }
 
-/// Asks a market for its key, and notes it. Returns the key, and the address at which the market
+/// Asks a market for its key, and stores it. Returns the key, and the address at which the market
 /// listens.
 pub(super) async fn introduce(
     context: &Context,
@@ -259,17 +295,16 @@ pub(super) async fn introduce(
     via: MarketUrl,
 ) -> Option<(PeerId, String)> {
     let url = access.url.clone();
-    let About { gossip, .. } = context
-        .outside
-        .about(access)
-        .await
-        .filter(|about| about.url == url.as_str())?;
-    let (peer, address) =
-        gossip.and_then(|gossip| Some((gossip.key.parse::<PeerId>().ok()?, gossip.address)))?;
-    context
+    let about = context.outside.about(access).await?;
+    if about.url != url.as_str() {
+        return None;
+    }
+    let gossip = about.gossip?;
+    let peer: PeerId = gossip.key.parse().ok()?;
+
+    let saving = context
         .store
-        .change(move |ledger| ledger.note_origin(&url, &via, &peer.to_bytes()))
-        .await
-        .ok()?;
-    Some((peer, address))
+        .change(move |ledger| ledger.note_origin(&url, &via, &peer.to_bytes()));
+    saving.await.ok()?;
+    Some((peer, gossip.address))
 }

@@ -1,7 +1,7 @@
-//! One linked market: finding it, catching up with it, and judging its gossip.
+//! One linked market: finding it, catching up with it, and validating its gossip.
 //!
 //! Each link is a task of its own with one batch at the database at a time, so a market that floods
-//! or stalls holds up only itself. Its cursor moves past notices that must be put off. A gap
+//! or stalls holds up only itself. Its cursor moves past notices that must be deferred. A gap
 //! remembers where they began, and only that origin's notices are read again from there.
 
 use std::{sync::Arc, time::Duration};
@@ -37,7 +37,7 @@ use crate::{
     store::LinkState,
 };
 
-/// The least time between two tries to connect, and between two looks for gaps that are due.
+/// The least time between two attempts to connect, and between two checks for gaps that are due.
 const SECOND: Duration = Duration::from_secs(1);
 /// The addresses of one host that are dialled.
 const ADDRESSES_MAX: usize = 4;
@@ -57,19 +57,25 @@ impl From<Refusal> for Broken {
     }
 }
 
+/// The task for one linked market.
 pub(super) struct Link {
     context: Arc<Context>,
     url: MarketUrl,
     driver: mpsc::Sender<Command>,
     intake: Intake,
     signals: Arc<Signals>,
-    heard: (mpsc::Sender<Heard>, mpsc::Receiver<Heard>),
+    inbox_sender: mpsc::Sender<Heard>,
+    inbox: mpsc::Receiver<Heard>,
     state: Option<LinkState>,
-    invalid: usize,
+    /// How many invalid notices it has sent since it was last cut off.
+    invalid_count: usize,
 }
 
 /// The key that a market named, and where it listens.
-type Place = (PeerId, Vec<Multiaddr>);
+struct Endpoint {
+    peer: PeerId,
+    addresses: Vec<Multiaddr>,
+}
 
 impl Link {
     pub(super) fn new(
@@ -84,50 +90,48 @@ impl Link {
             serving: Arc::new(Semaphore::new(1)),
         };
         let intake = Intake::new(Arc::clone(&context), url.clone(), seen);
-        let heard = mpsc::channel(GOSSIP_WAITING);
+        let (inbox_sender, inbox) = mpsc::channel(GOSSIP_WAITING);
         Self {
             context,
             url,
             driver,
             intake,
             signals: Arc::new(signals),
-            heard,
+            inbox_sender,
+            inbox,
             state: None,
-            invalid: 0,
+            invalid_count: 0,
         }
     }
 
+    /// Keeps the link up, and reconnects with growing pauses. It never returns.
     pub(super) async fn run(mut self) {
         let mut pause = SECOND;
-        let mut cut_off = LogLimiter::default();
+        let mut cut_off_warnings = LogLimiter::default();
         let signals = Arc::clone(&self.signals);
         loop {
-            let broken = tokio::select! {
-                Err(broken) = self.work() => broken,
+            let error = tokio::select! {
+                Err(error) = self.connect_and_sync() => error,
                 () = signals.flood.notified() => Broken::Misbehaved,
             };
             let was_linked = self.state == Some(LinkState::Linked);
 
-            // A market that was linked a moment ago and hangs up may only be stopping. The next try
-            // tells.
-            let is_refused = matches!(broken, Broken::HungUp) && !was_linked;
-            self.note(if is_refused {
-                LinkState::OneSided
-            } else {
-                LinkState::Unreachable
-            })
-            .await;
-            if matches!(broken, Broken::Misbehaved) {
-                if let Some(times) = cut_off.count() {
+            // A market that was linked a moment ago and hangs up may only be stopping. The next
+            // attempt shows which.
+            let state = match error {
+                Broken::HungUp if !was_linked => LinkState::OneSided,
+                _ => LinkState::Unreachable,
+            };
+            self.set_state(state).await;
+
+            if matches!(error, Broken::Misbehaved) {
+                if let Some(times) = cut_off_warnings.count() {
                     tracing::warn!(
                         times,
                         "a linked market floods or lies, and is cut off for ten minutes"
                     );
                 }
-                self.heard = mpsc::channel(GOSSIP_WAITING);
-                self.invalid = 0;
-                sleep(CUT_OFF).await;
-                let _ = timeout(Duration::ZERO, signals.flood.notified()).await;
+                self.cut_off().await;
             }
 
             pause = if was_linked {
@@ -139,85 +143,103 @@ impl Link {
         }
     }
 
-    /// Connects, and works until the link breaks.
-    async fn work(&mut self) -> Result<(), Broken> {
-        let mut place = self.find().await.ok_or(Broken::Failed)?;
-        self.admit(place.0, false).await?;
-        let mut found = Instant::now();
-        let mut due = Instant::now();
-        let mut ticks = interval(SECOND);
+    /// Disconnects the market, and returns after [`CUT_OFF`].
+    async fn cut_off(&mut self) {
+        // The driver disconnects a market whose inbox is closed.
+        (self.inbox_sender, self.inbox) = mpsc::channel(GOSSIP_WAITING);
+        self.invalid_count = 0;
+        sleep(CUT_OFF).await;
+
+        // A flood signal from before the pause must not cut it off again.
+        let _ = timeout(Duration::ZERO, self.signals.flood.notified()).await;
+    }
+
+    /// Connects, and then catches up and validates gossip until the link breaks.
+    async fn connect_and_sync(&mut self) -> Result<(), Broken> {
+        let mut endpoint = self.resolve().await.ok_or(Broken::Failed)?;
+        self.admit(self.describe_peer(endpoint.peer)).await?;
+
+        let mut resolved_at = Instant::now();
+        let mut catch_up_at = Instant::now();
         let mut batch = Vec::new();
+        let mut ticks = interval(SECOND);
         ticks.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
         loop {
-            if Instant::now() >= due {
-                self.catch_up(&place).await?;
-                due = Instant::now() + CATCH_UP_EVERY;
+            if Instant::now() >= catch_up_at {
+                self.catch_up(&endpoint).await?;
+                catch_up_at = Instant::now() + CATCH_UP_EVERY;
             }
 
-            if found.elapsed() >= PROOF_FRESH {
-                let same = |new: &Place| new.0 == place.0;
-                place = self.find().await.filter(same).ok_or(Broken::Failed)?;
-                found = Instant::now();
+            if resolved_at.elapsed() >= PROOF_FRESH {
+                endpoint = match self.resolve().await {
+                    Some(fresh) if fresh.peer == endpoint.peer => fresh,
+                    _ => return Err(Broken::Failed),
+                };
+                resolved_at = Instant::now();
             }
 
             tokio::select! {
-                _ = self.heard.1.recv_many(&mut batch, NOTICES_A_PAGE) => self.judge(std::mem::take(&mut batch)).await?,
-                () = self.signals.wake.notified() => due = Instant::now(),
-                _ = ticks.tick() => self.fill_a_gap(&place).await?,
+                _ = self.inbox.recv_many(&mut batch, NOTICES_A_PAGE) => {
+                    self.validate_gossip(std::mem::take(&mut batch)).await?;
+                }
+                () = self.signals.wake.notified() => catch_up_at = Instant::now(),
+                _ = ticks.tick() => self.fill_due_gap(&endpoint).await?,
             }
         }
     }
 
-    async fn find(&self) -> Option<Place> {
+    /// Asks the market for its key and its gossip address. `None` if it can't be dialled.
+    async fn resolve(&self) -> Option<Endpoint> {
         let access = MarketAccess {
             url: self.url.clone(),
             named_by: NamedBy::Us { proxy: None },
         };
         let (peer, address) = introduce(&self.context, access, self.url.clone()).await?;
+
         let socket = socket_of(&address)?;
-        let mut sockets = vec![socket];
-        if socket.ip().is_unspecified() {
+        let mut sockets: Vec<_> = if socket.ip().is_unspecified() {
             // It listens on all of its addresses, so its own name leads there.
-            sockets = lookup_host((self.url.host(), socket.port()))
+            lookup_host((self.url.host(), socket.port()))
                 .await
                 .ok()?
-                .collect();
-        }
+                .collect()
+        } else {
+            vec![socket]
+        };
 
         // The other market chose these, and must not aim us at this machine or its network.
         sockets.retain(|socket| is_public(socket.ip()) || self.context.outside.is_here(&self.url));
-        (!sockets.is_empty()).then(|| {
-            (
-                peer,
-                sockets
-                    .into_iter()
-                    .take(ADDRESSES_MAX)
-                    .map(multiaddr_of)
-                    .collect(),
-            )
-        })
+        if sockets.is_empty() {
+            return None;
+        }
+
+        let addresses = sockets
+            .into_iter()
+            .take(ADDRESSES_MAX)
+            .map(multiaddr_of)
+            .collect();
+        Some(Endpoint { peer, addresses })
     }
 
-    async fn catch_up(&mut self, place: &Place) -> Result<(), Broken> {
+    /// Reads all pages after the link's cursor, and stores the cursor after each.
+    async fn catch_up(&mut self, endpoint: &Endpoint) -> Result<(), Broken> {
+        let store = self.context.store.clone();
         let url = self.url.clone();
-        let mut after = self
-            .context
-            .store
-            .look(move |ledger| ledger.link_cursor(&url))
-            .await?;
+        let mut after = store.look(move |ledger| ledger.link_cursor(&url)).await?;
         loop {
-            let (page, verdicts) = self.read(place, &after, None).await?;
-            let put_off = verdicts.into_iter().filter_map(|verdict| match verdict {
-                Verdict::PutOff { origin, .. } => Some(origin),
-                _ => None,
-            });
-            let url = self.url.clone();
-            let next = page.next.clone();
-            let put_off = put_off.collect::<Vec<_>>();
-            if next != after {
-                self.context
-                    .store
-                    .change(move |ledger| ledger.advance(&url, &after, &next, &put_off))
+            let (page, verdicts) = self.read_page(endpoint, &after, None).await?;
+            let mut deferred_origins = Vec::new();
+            for verdict in verdicts {
+                if let Verdict::PutOff { origin, .. } = verdict {
+                    deferred_origins.push(origin);
+                }
+            }
+
+            if page.next != after {
+                let url = self.url.clone();
+                let next = page.next.clone();
+                store
+                    .change(move |ledger| ledger.advance(&url, &after, &next, &deferred_origins))
                     .await?;
             }
             if !page.more {
@@ -228,47 +250,47 @@ impl Link {
     }
 
     /// Reads one origin's notices again, if a gap is due.
-    async fn fill_a_gap(&mut self, place: &Place) -> Result<(), Broken> {
+    async fn fill_due_gap(&mut self, endpoint: &Endpoint) -> Result<(), Broken> {
+        let store = self.context.store.clone();
         let url = self.url.clone();
-        let Some((origin, mut after)) = self
-            .context
-            .store
-            .look(move |ledger| ledger.gap_due(&url))
-            .await?
-        else {
+        let due_gap = store.look(move |ledger| ledger.gap_due(&url)).await?;
+        let Some((origin, mut after)) = due_gap else {
             return Ok(());
         };
 
-        let mut left = None;
+        // The cursor before the first page that still has a deferred notice.
+        let mut remaining_gap = None;
         loop {
-            let (page, verdicts) = self.read(place, &after, Some(origin.clone())).await?;
-            if verdicts
+            let (page, verdicts) = self
+                .read_page(endpoint, &after, Some(origin.clone()))
+                .await?;
+            let has_deferred = verdicts
                 .iter()
-                .any(|verdict| matches!(verdict, Verdict::PutOff { .. }))
-            {
-                left.get_or_insert(after);
-            }
+                .any(|verdict| matches!(verdict, Verdict::PutOff { .. }));
+            let is_origin_deferred = verdicts
+                .iter()
+                .any(|verdict| matches!(verdict, Verdict::PutOff { is_all: true, .. }));
 
-            if !page.more
-                || verdicts
-                    .iter()
-                    .any(|verdict| matches!(verdict, Verdict::PutOff { is_all: true, .. }))
-            {
-                let url = self.url.clone();
-                return Ok(self
-                    .context
-                    .store
-                    .change(move |ledger| ledger.note_gap(&url, &origin, left))
-                    .await?);
+            if has_deferred {
+                remaining_gap.get_or_insert(after);
+            }
+            if !page.more || is_origin_deferred {
+                break;
             }
             after = page.next;
         }
+
+        let url = self.url.clone();
+        store
+            .change(move |ledger| ledger.note_gap(&url, &origin, remaining_gap))
+            .await?;
+        Ok(())
     }
 
-    /// Fetches one page, and takes in its notices.
-    async fn read(
+    /// Fetches one page, and ingests its notices. The first page confirms the link.
+    async fn read_page(
         &mut self,
-        place: &Place,
+        endpoint: &Endpoint,
         after: &str,
         origin: Option<MarketUrl>,
     ) -> Result<(NoticePage, Vec<Verdict>), Broken> {
@@ -283,115 +305,128 @@ impl Link {
             countries,
             categories,
         };
-        let (reply, outcome) = oneshot::channel();
-        self.tell(Command::Ask(place.0, place.1.clone(), request, reply))
-            .await?;
-
-        let bytes =
-            outcome
-                .await
-                .map_err(|_| Broken::Failed)?
-                .map_err(|failure| match failure {
-                    OutboundFailure::ConnectionClosed | OutboundFailure::Io(_) => Broken::HungUp,
-                    _ => Broken::Failed,
-                })?;
-
+        let bytes = self.request(endpoint, request).await?;
         let page = NoticePage::read(&bytes)
             .filter(|page| page.market == self.url)
             .ok_or(Broken::Failed)?;
+
         if self.state != Some(LinkState::Linked) {
-            self.admit(place.0, true).await?;
-            self.note(LinkState::Linked).await;
+            let confirmed = Seat {
+                is_confirmed: true,
+                ..self.describe_peer(endpoint.peer)
+            };
+            self.admit(confirmed).await?;
+            self.set_state(LinkState::Linked).await;
         }
 
-        let verdicts = self
-            .take(
-                &page
-                    .notices
-                    .iter()
-                    .map(|bytes| bytes.as_slice())
-                    .collect::<Vec<_>>(),
-            )
-            .await?;
+        let notices: Vec<&[u8]> = page.notices.iter().map(|bytes| bytes.as_slice()).collect();
+        let verdicts = self.ingest(&notices).await?;
         sleep_until(began + PAGE_PACE).await;
         Ok((page, verdicts))
     }
 
-    /// Lets gossipsub forward what is newly stored. What is put off comes again with catching up.
-    async fn judge(&mut self, batch: Vec<Heard>) -> Result<(), Broken> {
-        let (astray, batch): (Vec<_>, Vec<_>) = batch.into_iter().partition(|heard| {
-            Notice::decode(&heard.bytes)
-                .is_ok_and(|notice| topic(&notice.statement.board).hash() != heard.topic)
-        });
-        self.invalid += astray.len();
-        for heard in astray {
-            self.tell(Command::Judge(
-                heard.id,
-                heard.from,
+    /// Sends a request through the driver, and waits for the answer.
+    async fn request(&self, endpoint: &Endpoint, request: Request) -> Result<Vec<u8>, Broken> {
+        let (reply, outcome) = oneshot::channel();
+        let addresses = endpoint.addresses.clone();
+        self.send(Command::Ask(endpoint.peer, addresses, request, reply))
+            .await?;
+
+        match outcome.await {
+            Ok(Ok(bytes)) => Ok(bytes),
+            Ok(Err(OutboundFailure::ConnectionClosed | OutboundFailure::Io(_))) => {
+                Err(Broken::HungUp)
+            }
+            Ok(Err(_)) | Err(_) => Err(Broken::Failed),
+        }
+    }
+
+    /// Ingests gossip, and lets gossipsub forward what is newly stored. What is deferred comes
+    /// again with catching up.
+    async fn validate_gossip(&mut self, batch: Vec<Heard>) -> Result<(), Broken> {
+        let (misrouted, batch): (Vec<_>, Vec<_>) = batch.into_iter().partition(is_in_wrong_topic);
+        self.invalid_count += misrouted.len();
+        for message in misrouted {
+            self.send(Command::Judge(
+                message.id,
+                message.from,
                 MessageAcceptance::Ignore,
             ))
             .await?;
         }
 
-        let verdicts = self
-            .take(
-                &batch
-                    .iter()
-                    .map(|heard| heard.bytes.as_slice())
-                    .collect::<Vec<_>>(),
-            )
-            .await?;
+        let notices: Vec<&[u8]> = batch
+            .iter()
+            .map(|message| message.bytes.as_slice())
+            .collect();
+        let verdicts = self.ingest(&notices).await?;
 
-        for (heard, verdict) in batch.into_iter().zip(verdicts) {
-            let verdict = if verdict == Verdict::Stored {
-                MessageAcceptance::Accept
-            } else {
-                MessageAcceptance::Ignore
+        for (message, verdict) in batch.into_iter().zip(verdicts) {
+            let acceptance = match verdict {
+                Verdict::Stored => MessageAcceptance::Accept,
+                _ => MessageAcceptance::Ignore,
             };
-            self.tell(Command::Judge(heard.id, heard.from, verdict))
+            self.send(Command::Judge(message.id, message.from, acceptance))
                 .await?;
         }
         Ok(())
     }
 
-    async fn take(&mut self, batch: &[&[u8]]) -> Result<Vec<Verdict>, Broken> {
-        let paced = Instant::now() + NOTICE_PACE * batch.len() as u32;
-        let verdicts = self.intake.take(batch).await?;
-        self.invalid += verdicts
+    /// Validates and stores notices at a limited rate. Too many invalid ones break the link.
+    async fn ingest(&mut self, notices: &[&[u8]]) -> Result<Vec<Verdict>, Broken> {
+        let earliest_end = Instant::now() + NOTICE_PACE * notices.len() as u32;
+        let verdicts = self.intake.take(notices).await?;
+
+        self.invalid_count += verdicts
             .iter()
             .filter(|verdict| **verdict == Verdict::Invalid)
             .count();
-        if self.invalid >= INVALID_MAX {
+        if self.invalid_count >= INVALID_MAX {
             return Err(Broken::Misbehaved);
         }
 
-        sleep_until(paced).await;
+        sleep_until(earliest_end).await;
         Ok(verdicts)
     }
 
-    async fn admit(&self, peer: PeerId, is_confirmed: bool) -> Result<(), Broken> {
-        let seat = Seat {
+    /// The driver's entry for this link, with a key that is not confirmed yet.
+    fn describe_peer(&self, peer: PeerId) -> Seat {
+        Seat {
             peer,
-            is_confirmed,
-            heard: self.heard.0.clone(),
+            is_confirmed: false,
+            heard: self.inbox_sender.clone(),
             signals: Arc::clone(&self.signals),
-        };
-        self.tell(Command::Admit(self.url.clone(), seat)).await
+        }
     }
 
-    async fn tell(&self, command: Command) -> Result<(), Broken> {
+    async fn admit(&self, linked_peer: Seat) -> Result<(), Broken> {
+        self.send(Command::Admit(self.url.clone(), linked_peer))
+            .await
+    }
+
+    async fn send(&self, command: Command) -> Result<(), Broken> {
         self.driver.send(command).await.map_err(|_| Broken::Failed)
     }
 
-    async fn note(&mut self, state: LinkState) {
-        if self.state.replace(state) != Some(state) {
-            let url = self.url.clone();
-            // The store logs a failure.
-            let _ = self
-                .context
-                .store
-                .change(move |ledger| ledger.note_link(&url, state))
-                .await;
+    /// Stores a changed state, which the operator's commands show.
+    async fn set_state(&mut self, state: LinkState) {
+        if self.state == Some(state) {
+            return;
         }
+        self.state = Some(state);
+
+        let url = self.url.clone();
+        // The store logs a failure.
+        let _ = self
+            .context
+            .store
+            .change(move |ledger| ledger.note_link(&url, state))
+            .await;
     }
+}
+
+/// Whether a notice came in the topic of another board than its own.
+fn is_in_wrong_topic(message: &Heard) -> bool {
+    Notice::decode(&message.bytes)
+        .is_ok_and(|notice| topic(&notice.statement.board).hash() != message.topic)
 }

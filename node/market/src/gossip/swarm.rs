@@ -58,6 +58,7 @@ pub(super) struct Behaviour {
     pub(super) catch_up: request_response::Behaviour<Whole>,
 }
 
+/// Builds a swarm that admits nobody yet.
 pub(super) fn swarm(
     key: &SigningIdentity,
     topics: Topics,
@@ -83,15 +84,15 @@ pub(super) fn swarm(
         muxer.set_max_num_streams(2 * STREAMS_MAX);
         muxer
     };
-    Ok(
-        SwarmBuilder::with_existing_identity(Keypair::ed25519_from_bytes(key.to_bytes())?)
-            .with_tokio()
-            .with_tcp(tcp::Config::default(), noise::Config::new, muxer)?
-            .with_behaviour(|_| behaviour)?
-            .with_swarm_config(|swarm| swarm.with_idle_connection_timeout(2 * CATCH_UP_EVERY))
-            .with_connection_timeout(ANSWER_WITHIN)
-            .build(),
-    )
+    let keypair = Keypair::ed25519_from_bytes(key.to_bytes())?;
+    let swarm = SwarmBuilder::with_existing_identity(keypair)
+        .with_tokio()
+        .with_tcp(tcp::Config::default(), noise::Config::new, muxer)?
+        .with_behaviour(|_| behaviour)?
+        .with_swarm_config(|swarm| swarm.with_idle_connection_timeout(2 * CATCH_UP_EVERY))
+        .with_connection_timeout(ANSWER_WITHIN)
+        .build();
+    Ok(swarm)
 }
 
 /// gossipsub signs nothing, since each notice bears its origin's signature, and forwards only what
@@ -111,20 +112,24 @@ fn gossip(
         .connection_handler_queue_len(SENDING_MAX)
         .flood_publish(true)
         .build()?;
+
     let is_short: fn(&TopicHash) -> bool = |topic| topic.as_str().len() <= TOPIC_MAX_BYTES;
     let filter = MaxCountSubscriptionFilter {
         filter: CallbackSubscriptionFilter(is_short),
         max_subscribed_topics: TOPICS_MAX,
         max_subscriptions_per_request: TOPICS_MAX,
     };
-    let nobody = MessageAuthenticity::Anonymous;
-    Ok(
-        gossipsub::Behaviour::new_with_subscription_filter_and_transform(
-            nobody, config, filter, topics,
-        )?,
-    )
+
+    let behaviour = gossipsub::Behaviour::new_with_subscription_filter_and_transform(
+        MessageAuthenticity::Anonymous,
+        config,
+        filter,
+        topics,
+    )?;
+    Ok(behaviour)
 }
 
+/// The gossipsub topic of a board.
 pub(super) fn topic(board: &str) -> IdentTopic {
     IdentTopic::new(format!("{GOSSIP}/{board}"))
 }
@@ -135,7 +140,7 @@ pub(super) fn topic(board: &str) -> IdentTopic {
 pub(super) struct Topics(Arc<Mutex<HashSet<TopicHash>>>);
 
 impl Topics {
-    /// Returns whether it is new and had room.
+    /// Adds a topic. Returns `false` if it is known already, or if the set is full.
     pub(super) fn add(&self, topic: TopicHash) -> bool {
         let mut topics = locked(&self.0);
         topics.len() < TOPICS_MAX && topics.insert(topic)
@@ -165,9 +170,9 @@ impl DataTransform for Topics {
 #[derive(Clone, Default)]
 pub(super) struct Whole;
 
-async fn read(io: impl AsyncRead + Unpin, most_bytes: usize) -> io::Result<Vec<u8>> {
+async fn read(io: impl AsyncRead + Unpin, max_bytes: usize) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
-    io.take(most_bytes as u64 + 1)
+    io.take(max_bytes as u64 + 1)
         .read_to_end(&mut bytes)
         .await?;
     Ok(bytes)
@@ -221,12 +226,15 @@ impl request_response::Codec for Whole {
 
 /// The peer id under which a market with this key is known.
 pub(super) fn peer_of(key: &[u8; 32]) -> Option<PeerId> {
-    Some(PublicKey::from(ed25519::PublicKey::try_from_bytes(key).ok()?).to_peer_id())
+    let key = ed25519::PublicKey::try_from_bytes(key).ok()?;
+    Some(PublicKey::from(key).to_peer_id())
 }
 
 /// Reads `/ip4/ADDRESS/tcp/PORT` or `/ip6/ADDRESS/tcp/PORT`.
 pub(super) fn socket_of(text: &str) -> Option<SocketAddr> {
-    match text.parse::<Multiaddr>().ok()?.iter().collect::<Vec<_>>()[..] {
+    let multiaddr: Multiaddr = text.parse().ok()?;
+    let protocols: Vec<Protocol<'_>> = multiaddr.iter().collect();
+    match protocols[..] {
         [Protocol::Ip4(ip), Protocol::Tcp(port)] => Some((ip, port).into()),
         [Protocol::Ip6(ip), Protocol::Tcp(port)] => Some((ip, port).into()),
         _ => None,

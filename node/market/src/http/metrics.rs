@@ -33,6 +33,7 @@ use crate::{
         BACKUPS_SIZE_BYTES, CLIENT_DEADLINE, HEAD_MAX_BYTES, LISTED, SCRAPES_AT_ONCE, SIZE_BYTES,
     },
     refusal::Refusal,
+    store::Stock,
 };
 
 /// How long a scrape waits for the database. After that it goes without what is stored.
@@ -84,9 +85,9 @@ impl Counters {
             .iter()
             .map(|limit| limit.name)
             .chain([SIZE_BYTES, BACKUPS_SIZE_BYTES]);
-        let mut reached = BTreeMap::from_iter(names.map(|name| (name, 0)));
+        let mut reached: BTreeMap<_, u64> = names.map(|name| (name, 0)).collect();
         reached.extend(locked(&self.limits_reached).iter());
-        let reached = Vec::from_iter(reached);
+        let reached: Vec<_> = reached.into_iter().collect();
         metrics.totals(
             "market_limits_reached",
             "Refusals by the limit that caused them",
@@ -149,11 +150,8 @@ async fn answer(server: &Server, request: Request<Incoming>) -> Response<Body> {
 }
 
 async fn measure(server: &Server) -> Metrics {
-    let stock = timeout(
-        STORE_WAIT,
-        server.context.store.look(|ledger| ledger.stock()),
-    )
-    .await;
+    let loading = server.context.store.look(|ledger| ledger.stock());
+    let stock = timeout(STORE_WAIT, loading).await;
 
     let mut metrics = Metrics::default();
     metrics.gauge(
@@ -162,6 +160,7 @@ async fn measure(server: &Server) -> Metrics {
         u64::from(server.is_ready()),
     );
     server.counters.add_to(&mut metrics);
+
     let in_use = server
         .pools()
         .map(|pool| (pool.limit().name, pool.in_use()));
@@ -171,6 +170,7 @@ async fn measure(server: &Server) -> Metrics {
         "limit",
         &in_use,
     );
+
     let capacity = server
         .pools()
         .map(|pool| (pool.limit().name, pool.limit().most));
@@ -182,45 +182,49 @@ async fn measure(server: &Server) -> Metrics {
     );
 
     if let Ok(Ok(stock)) = stock {
-        metrics.gauge(
-            "market_full",
-            "Whether the market takes nothing new",
-            u64::from(stock.is_full),
-        );
-        metrics.gauge("market_boxes", "Open boxes", stock.boxes);
-        metrics.gauge(
-            "market_messages",
-            "Stored messages in boxes",
-            stock.messages,
-        );
-        metrics.gauge("market_backups", "People's backups", stock.backups);
-        let stored = [
-            (SIZE_BYTES, stock.used_bytes),
-            (BACKUPS_SIZE_BYTES, stock.backups_bytes),
-        ];
-
-        metrics.gauges(
-            "market_stored_bytes",
-            "What is stored or reserved under a size limit",
-            "limit",
-            &stored,
-        );
-        let most = [
-            (SIZE_BYTES, stock.size_max_bytes),
-            (BACKUPS_SIZE_BYTES, stock.backups_max_bytes),
-        ];
-
-        metrics.gauges(
-            "market_stored_max_bytes",
-            "These size limits",
-            "limit",
-            &most,
-        );
-        metrics.gauge(
-            "market_disk_free_bytes",
-            "Free space on the market's disk",
-            stock.free_bytes,
-        );
+        add_storage_metrics(&mut metrics, &stock);
     }
     metrics
+}
+
+fn add_storage_metrics(metrics: &mut Metrics, stock: &Stock) {
+    metrics.gauge(
+        "market_full",
+        "Whether the market takes nothing new",
+        u64::from(stock.is_full),
+    );
+    metrics.gauge("market_boxes", "Open boxes", stock.boxes);
+    metrics.gauge(
+        "market_messages",
+        "Stored messages in boxes",
+        stock.messages,
+    );
+    metrics.gauge("market_backups", "People's backups", stock.backups);
+
+    let stored = [
+        (SIZE_BYTES, stock.used_bytes),
+        (BACKUPS_SIZE_BYTES, stock.backups_bytes),
+    ];
+    metrics.gauges(
+        "market_stored_bytes",
+        "What is stored or reserved under a size limit",
+        "limit",
+        &stored,
+    );
+
+    let limits = [
+        (SIZE_BYTES, stock.size_max_bytes),
+        (BACKUPS_SIZE_BYTES, stock.backups_max_bytes),
+    ];
+    metrics.gauges(
+        "market_stored_max_bytes",
+        "These size limits",
+        "limit",
+        &limits,
+    );
+    metrics.gauge(
+        "market_disk_free_bytes",
+        "Free space on the market's disk",
+        stock.free_bytes,
+    );
 }

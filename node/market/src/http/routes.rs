@@ -37,7 +37,8 @@ const NO_ROUTE: Refusal =
     Refusal::NotFound("There is no such route. GET /v1/market describes this market.");
 
 impl Server {
-    /// `share` is the request's part of those that are answered at once.
+    /// Passes a request to its handler. `share` is the request's part of those that are answered at
+    /// once.
     pub(super) async fn route(
         &self,
         request: Request<Incoming>,
@@ -46,54 +47,43 @@ impl Server {
     ) -> Answer<Held> {
         let (head, body) = request.into_parts();
         let path = head.uri.path().strip_prefix("/v1/").ok_or(NO_ROUTE)?;
+        let query = head.uri.query().unwrap_or_default();
         let store = &self.context.store;
-        let owned = owned(&head.headers);
-        let own = |name| {
-            Some(box_name(name)?)
-                .filter(|name| owned == Some(*name))
-                .ok_or(Refusal::Forbidden)
+        let owned_box = owned(&head.headers);
+        let require_owner = |name: &str| -> Answer<BoxName> {
+            let name = box_name(name)?;
+            if owned_box != Some(name) {
+                return Err(Refusal::Forbidden);
+            }
+            Ok(name)
         };
 
         match (&head.method, path.split_once('/').unwrap_or((path, ""))) {
             (&Method::OPTIONS, _) => Ok(Held::default()),
             (&Method::GET, ("market", "")) => self.json(&self.about, from),
             (method, ("boxes", rest)) if let Some(name) = rest.strip_suffix("/backup") => {
-                self.backup(
-                    method,
-                    own(name)?,
-                    head.uri.query().unwrap_or_default(),
-                    body,
-                    from,
-                )
-                .await
+                self.backup(method, require_owner(name)?, query, body, from)
+                    .await
             }
             (&Method::GET, ("boxes", rest))
                 if let Some(name) = rest.strip_suffix("/backup/version") =>
             {
-                let name = own(name)?;
+                let name = require_owner(name)?;
                 let version = self
                     .look(from, move |ledger| ledger.backup_version(name))
                     .await?;
-                self.json(
-                    &StoredVersion {
-                        version: version.to_string(),
-                    },
-                    from,
-                )
+                let version = version.to_string();
+                self.json(&StoredVersion { version }, from)
             }
             (&Method::PUT, ("boxes", name)) => {
-                let name = own(name)?;
-                self.json(
-                    &Opened {
-                        created: store
-                            .change(move |ledger| ledger.open_box(name, from))
-                            .await?,
-                    },
-                    from,
-                )
+                let name = require_owner(name)?;
+                let created = store
+                    .change(move |ledger| ledger.open_box(name, from))
+                    .await?;
+                self.json(&Opened { created }, from)
             }
             (&Method::DELETE, ("boxes", name)) => {
-                let name = own(name)?;
+                let name = require_owner(name)?;
                 store.change(move |ledger| ledger.close_box(name)).await?;
                 self.json(&json!({}), from)
             }
@@ -103,20 +93,10 @@ impl Server {
             }
             (&Method::POST, ("boards", board)) => {
                 let body = self.receive(body, OFFER_MAX_BYTES, from).await?;
-                self.pin(self.carried(board)?, body.bytes, owned, from)
+                self.pin(self.carried(board)?, body.bytes, owned_box, from)
                     .await
             }
-            (&Method::GET, ("boards", board)) => {
-                let after = parameter(head.uri.query().unwrap_or_default(), "after")
-                    .unwrap_or_default()
-                    .to_owned();
-                let board = self.carried(board)?;
-                let bodies = self.bodies.clone();
-                self.look(from, move |ledger| {
-                    Held::json(&ledger.board(&board, &after, from)?, &bodies, from)
-                })
-                .await
-            }
+            (&Method::GET, ("boards", board)) => self.read_board(board, query, from).await,
             (&Method::POST, ("read", "")) => {
                 let (boxes, wait) =
                     parse_read(&self.receive(body, READ_MAX_BYTES, from).await?.bytes)?;
@@ -126,6 +106,19 @@ impl Server {
         }
     }
 
+    /// Returns the page of a board that follows the query's cursor.
+    async fn read_board(&self, board: &str, query: &str, from: Address) -> Answer<Held> {
+        let after = parameter(query, "after").unwrap_or_default().to_owned();
+        let board = self.carried(board)?;
+        let bodies = self.bodies.clone();
+        self.look(from, move |ledger| {
+            let page = ledger.board(&board, &after, from)?;
+            Held::json(&page, &bodies, from)
+        })
+        .await
+    }
+
+    /// Fetches, stores or deletes the backup under a name whose secret the caller has shown.
     async fn backup(
         &self,
         method: &Method,
@@ -139,16 +132,11 @@ impl Server {
         let bodies = self.backup_bodies.clone();
         match *method {
             Method::GET => {
-                let answer = move |ledger: &mut Ledger| {
-                    Held::json(
-                        &Backup {
-                            body: BASE64.encode(&ledger.backup(name, from)?),
-                        },
-                        &bodies,
-                        from,
-                    )
-                };
-                return self.look(from, answer).await;
+                self.look(from, move |ledger| {
+                    let body = BASE64.encode(&ledger.backup(name, from)?);
+                    Held::json(&Backup { body }, &bodies, from)
+                })
+                .await
             }
             Method::PUT => {
                 let version = version_in(query, "version")?;
@@ -158,17 +146,19 @@ impl Server {
                         ledger.put_backup(name, from, expected, version, body.as_ref())
                     })
                     .await?;
+                self.json(&json!({}), from)
             }
             Method::DELETE => {
                 store
                     .change(move |ledger| ledger.delete_backup(name, expected))
-                    .await?
+                    .await?;
+                self.json(&json!({}), from)
             }
-            _ => return Err(NO_ROUTE),
+            _ => Err(NO_ROUTE),
         }
-        self.json(&json!({}), from)
     }
 
+    /// Delivers a frame, a quote, a choice or a kept message to a box.
     async fn post(&self, to: BoxName, body: Held, from: Address) -> Answer<Held> {
         let id = Post::id(&body.bytes);
         // The sealed bytes are stored from the body, so their copy is dropped.
@@ -196,19 +186,16 @@ impl Server {
             }
         }
 
-        self.json(
-            &Posted {
-                id: HEXLOWER.encode(&id),
-            },
-            from,
-        )
+        let id = HEXLOWER.encode(&id);
+        self.json(&Posted { id }, from)
     }
 
+    /// Posts a wish, an offer or a withdrawal. A wish needs `owned_box`, whose secret came with it.
     async fn pin(
         &self,
         board: Board,
         body: Vec<u8>,
-        owned: Option<BoxName>,
+        owned_box: Option<BoxName>,
         from: Address,
     ) -> Answer<Held> {
         let post = notice::read(&body)?;
@@ -221,18 +208,19 @@ impl Server {
         }
 
         let work = move |ledger: &mut Ledger| match &post {
-            Post::Wish(wish) => {
-                ledger.post_wish(wish, &entry, &body, owned.ok_or(Refusal::Forbidden)?, from)
-            }
+            Post::Wish(wish) => ledger.post_wish(
+                wish,
+                &entry,
+                &body,
+                owned_box.ok_or(Refusal::Forbidden)?,
+                from,
+            ),
             _ => ledger.post_offer(&entry, &body, from),
         };
         self.proving(from, work).await?;
-        self.json(
-            &Posted {
-                id: HEXLOWER.encode(&id),
-            },
-            from,
-        )
+
+        let id = HEXLOWER.encode(&id);
+        self.json(&Posted { id }, from)
     }
 
     /// Makes a change. If only a seller's proof is missing, it asks the domain and tries once more.
@@ -241,21 +229,23 @@ impl Server {
         from: Address,
         work: impl Fn(&mut Ledger) -> Answer<()> + Send + Sync + 'static,
     ) -> Answer<()> {
+        let store = &self.context.store;
         let work = Arc::new(work);
-        let again = Arc::clone(&work);
-        match self.context.store.change(move |ledger| work(ledger)).await {
-            Err(Refusal::Unproven(claim)) => {
-                match self.context.prove(&self.proofs, &claim, from.site())?.await {
-                    Found::Named => self.context.store.change(move |ledger| again(ledger)).await,
-                    _ => Err(Refusal::Unproven(claim)),
-                }
-            }
-            outcome => outcome,
+        let retry = Arc::clone(&work);
+
+        let claim = match store.change(move |ledger| work(ledger)).await {
+            Err(Refusal::Unproven(claim)) => claim,
+            outcome => return outcome,
+        };
+        match self.context.prove(&self.proofs, &claim, from.site())?.await {
+            Found::Named => store.change(move |ledger| retry(ledger)).await,
+            _ => Err(Refusal::Unproven(claim)),
         }
     }
 
-    /// Reads boxes. A read that may wait gives back its `request` share, so waiting ones crowd out
-    /// no other request. One that finds no room to wait is answered at once.
+    /// Reads boxes, and waits up to `wait` if they are empty. A read that may wait releases its
+    /// `request` share, so waiting ones crowd out no other request. One that finds no capacity to
+    /// wait is answered at once.
     async fn read(
         &self,
         boxes: Arc<[(BoxName, String)]>,
@@ -263,39 +253,39 @@ impl Server {
         from: Address,
         request: Share,
     ) -> Answer<Held> {
-        let until = Instant::now() + wait;
-        let room = if wait.is_zero() {
+        let deadline = Instant::now() + wait;
+        let waiting_shares = if wait.is_zero() {
             None
         } else {
             self.room_to_wait(boxes.len(), from)
         };
         let mut watch = None;
-        if room.is_some() {
+        if waiting_shares.is_some() {
             drop(request);
-            // The watching begins before the first look, so that no post falls between them.
-            watch = Some(
-                self.watchers
-                    .watch(boxes.iter().map(|(name, _)| *name).collect()),
-            );
+            // The watching begins before the first read, so that no post falls between them.
+            let names = boxes.iter().map(|(name, _)| *name).collect();
+            watch = Some(self.watchers.watch(names));
         }
 
         loop {
-            let asked = Arc::clone(&boxes);
+            let cursors = Arc::clone(&boxes);
             let bodies = self.bodies.clone();
-            let look = self.look(from, move |ledger| {
-                let mail = ledger.read(&asked, from)?;
+            let reading = self.look(from, move |ledger| {
+                let mail = ledger.read(&cursors, from)?;
                 Ok((mail == Mail::default(), Held::json(&mail, &bodies, from)?))
             });
-            let (is_empty, answer) = look.await?;
+            let (is_empty, answer) = reading.await?;
+
             let Some(watch) = &watch else {
                 return Ok(answer);
             };
-            if !is_empty || timeout_at(until, watch.woken.notified()).await.is_err() {
+            if !is_empty || timeout_at(deadline, watch.woken.notified()).await.is_err() {
                 return Ok(answer);
             }
         }
     }
 
+    /// Takes the shares that a waiting read of so many boxes needs.
     fn room_to_wait(&self, boxes: usize, from: Address) -> Option<[Share; 2]> {
         let (Ok(read), Ok(watched)) = (
             self.waiting.take(Some(from), 1),
@@ -309,19 +299,19 @@ impl Server {
         Some([read, watched])
     }
 
-    /// Reads in an address's turn. The turn goes with the work, so that hanging up does not end it
-    /// early.
+    /// Reads the database, with a few reads of each site at a time. The permit goes with the work,
+    /// so that hanging up does not release it early.
     async fn look<T: Send + 'static>(
         &self,
         from: Address,
         work: impl FnOnce(&mut Ledger) -> Answer<T> + Send + 'static,
     ) -> Answer<T> {
-        let turn = self.turns.take(from).await?;
-        let in_turn = move |ledger: &mut Ledger| {
-            let _turn = turn;
+        let permit = self.turns.take(from).await?;
+        let with_permit = move |ledger: &mut Ledger| {
+            let _permit = permit;
             work(ledger)
         };
-        self.context.store.look(in_turn).await
+        self.context.store.look(with_permit).await
     }
 
     fn carried(&self, board: &str) -> Answer<Board> {
@@ -345,27 +335,19 @@ fn parse_read(body: &[u8]) -> Answer<Asked> {
     }
 
     let mut boxes = Vec::with_capacity(read.boxes.len());
-    let mut named = HashSet::new();
-    for asked in read.boxes {
-        let name = name_of(&asked.secret)
+    let mut seen_names = HashSet::new();
+    for requested in read.boxes {
+        let name = name_of(&requested.secret)
             .ok_or(Refusal::Malformed("A secret is 64 hexadecimal digits."))?;
-        if named.insert(name) {
-            boxes.push((
-                name,
-                asked
-                    .after
-                    .unwrap_or_default()
-                    .chars()
-                    .take(CURSOR_MAX_LETTERS)
-                    .collect(),
-            ));
+        if seen_names.insert(name) {
+            let after = requested.after.unwrap_or_default();
+            let cursor = after.chars().take(CURSOR_MAX_LETTERS).collect();
+            boxes.push((name, cursor));
         }
     }
 
-    Ok((
-        boxes.into(),
-        Duration::from_secs(read.wait_s.min(WAIT_MAX_S)),
-    ))
+    let wait = Duration::from_secs(read.wait_s.min(WAIT_MAX_S));
+    Ok((boxes.into(), wait))
 }
 
 fn parameter<'q>(query: &'q str, name: &str) -> Option<&'q str> {
@@ -374,7 +356,7 @@ fn parameter<'q>(query: &'q str, name: &str) -> Option<&'q str> {
         .find_map(|pair| pair.strip_prefix(name)?.strip_prefix('='))
 }
 
-/// An earlier program names no version.
+/// Parses a backup's version from the query. An earlier program names none.
 fn version_in(query: &str, name: &str) -> Answer<BackupVersion> {
     let Some(text) = parameter(query, name) else {
         return Ok(BackupVersion::NONE);
@@ -384,11 +366,8 @@ fn version_in(query: &str, name: &str) -> Answer<BackupVersion> {
 
 /// The box whose secret the request bears.
 fn owned(headers: &HeaderMap) -> Option<BoxName> {
-    let (scheme, secret) = headers
-        .get("authorization")?
-        .to_str()
-        .ok()?
-        .split_once(' ')?;
+    let authorization = headers.get("authorization")?.to_str().ok()?;
+    let (scheme, secret) = authorization.split_once(' ')?;
     if !scheme.eq_ignore_ascii_case("bearer") {
         return None;
     }

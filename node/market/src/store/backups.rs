@@ -34,39 +34,37 @@ impl Ledger {
     ) -> Answer<()> {
         let now = self.now();
         let weight = weight_of(body.len());
-        let held = "SELECT weight + ifnull(spare, 0) FROM backups LEFT JOIN backup_terms USING (name) WHERE name = ?";
-        let held = self.number(held, [name.0])?;
+        let sql = "SELECT weight + ifnull(spare, 0) FROM backups LEFT JOIN backup_terms USING (name) \
+            WHERE name = ?";
+        let old_reservation = self.number(sql, [name.0])?;
+        let new_backups = u64::from(old_reservation == 0);
+
         self.check_version(name, expected)?;
         self.daily.backup_bytes.check_for(from, "in", weight, now)?;
-        self.daily.backups.check(from, u64::from(held == 0), now)?;
+        self.daily.backups.check(from, new_backups, now)?;
 
         let headroom = body.len() / BACKUP_HEADROOM_SHARE + BACKUP_HEADROOM_BYTES;
         let wanted = weight_of((body.len() + headroom).min(BACKUP_MAX_BYTES));
-        let reserved = match self.reserve(from, held, wanted) {
+        let reservation = match self.reserve(from, old_reservation, wanted) {
             Ok(()) => wanted,
-            Err(Refusal::Limit(_)) if weight <= held => held,
+            Err(Refusal::Limit(_)) if weight <= old_reservation => old_reservation,
             Err(refusal) => return Err(refusal),
         };
         self.daily.backup_bytes.add_for(from, "in", weight, now);
-        self.daily.backups.add(from, u64::from(held == 0), now);
+        self.daily.backups.add(from, new_backups, now);
 
+        let until = millis(now.after(BACKUP_LIFE));
+        let backup = params![name.0, until, weight.cast_signed(), body];
         self.run("DELETE FROM backups WHERE name = ?", [name.0])?;
-        let backup = params![
-            name.0,
-            millis(now.after(BACKUP_LIFE)),
-            weight.cast_signed(),
-            body
-        ];
         self.run("INSERT INTO backups VALUES (?, ?, ?, ?)", backup)?;
-        let terms = params![
-            name.0,
-            version.0.to_be_bytes(),
-            (reserved - weight).cast_signed()
-        ];
-        self.run("INSERT INTO backup_terms VALUES (?, ?, ?)", terms)
-            .map(drop)
+
+        let spare = (reservation - weight).cast_signed();
+        let terms = params![name.0, version.0.to_be_bytes(), spare];
+        self.run("INSERT INTO backup_terms VALUES (?, ?, ?)", terms)?;
+        Ok(())
     }
 
+    /// Loads a backup, and counts it against the address's daily bytes.
     pub(crate) fn backup(&mut self, name: BoxName, from: Address) -> Answer<Vec<u8>> {
         let now = self.now();
         let current = "FROM backups WHERE name = ? AND until > ?";
@@ -77,6 +75,7 @@ impl Ledger {
         self.daily
             .backup_bytes
             .charge_for(from, "out", weight, now)?;
+
         let body = self.value(
             &format!("SELECT body {current}"),
             params![name.0, millis(now)],
@@ -84,19 +83,21 @@ impl Ledger {
         body.ok_or(Refusal::NotFound("No backup of this name is kept here."))
     }
 
+    /// The version of the stored backup, or [`BackupVersion::NONE`].
     pub(crate) fn backup_version(&self, name: BoxName) -> Answer<BackupVersion> {
-        let current = "SELECT version FROM backup_terms JOIN backups USING (name) WHERE name = ? AND until > ?";
-        let version = self.value(current, params![name.0, millis(self.now())])?;
-        Ok(version.map_or(BackupVersion::NONE, |bytes| {
-            BackupVersion(u128::from_be_bytes(bytes))
-        }))
+        let sql = "SELECT version FROM backup_terms JOIN backups USING (name) \
+            WHERE name = ? AND until > ?";
+        match self.value(sql, params![name.0, millis(self.now())])? {
+            Some(bytes) => Ok(BackupVersion(u128::from_be_bytes(bytes))),
+            None => Ok(BackupVersion::NONE),
+        }
     }
 
     /// Deletes the backup with the `expected` version. One that is not there counts as deleted.
     pub(crate) fn delete_backup(&mut self, name: BoxName, expected: BackupVersion) -> Answer<()> {
         self.check_version(name, expected)?;
-        self.run("DELETE FROM backups WHERE name = ?", [name.0])
-            .map(drop)
+        self.run("DELETE FROM backups WHERE name = ?", [name.0])?;
+        Ok(())
     }
 
     /// The weight of all backups.
@@ -104,13 +105,13 @@ impl Ledger {
         self.number("SELECT weight FROM backup_usage", [])
     }
 
-    /// The same with their room to grow.
+    /// The weight of all backups, with the space that they reserve for growing.
     pub(super) fn backups_reserved_bytes(&self) -> Answer<u64> {
         Ok(self.backups_bytes()? + self.number("SELECT spare FROM backup_spare", [])?)
     }
 
-    /// A backup without a version is that of an earlier program, which names none. Anybody with the
-    /// secret replaces it.
+    /// Refuses unless the stored backup has the `expected` version. One without a version is that
+    /// of an earlier program, and anybody with the secret replaces it.
     fn check_version(&self, name: BoxName, expected: BackupVersion) -> Answer<()> {
         let stored = self.backup_version(name)?;
         if stored == BackupVersion::NONE || stored == expected {
@@ -120,17 +121,21 @@ impl Ledger {
         }
     }
 
-    /// Lets a backup's reservation go from `held` to `wanted`. New backups may fill only three
-    /// quarters of the room.
-    fn reserve(&mut self, from: Address, held: u64, wanted: u64) -> Answer<()> {
-        let growth = wanted.saturating_sub(held);
+    /// Lets a backup's reservation grow from `current` to `wanted`. New backups may fill only three
+    /// quarters of the capacity.
+    fn reserve(&mut self, from: Address, current: u64, wanted: u64) -> Answer<()> {
+        let growth = wanted.saturating_sub(current);
         if growth == 0 {
             return Ok(());
         }
 
-        let room = self.size_max_bytes / BACKUPS_SHARE;
-        let most = if held == 0 { room / 4 * 3 } else { room };
-        if self.backups_reserved_bytes()? + growth > most
+        let capacity = self.size_max_bytes / BACKUPS_SHARE;
+        let limit = if current == 0 {
+            capacity / 4 * 3
+        } else {
+            capacity
+        };
+        if self.backups_reserved_bytes()? + growth > limit
             || self.free_bytes < BACKUP_DISK_RESERVE_BYTES
         {
             return Err(Refusal::Limit(BACKUPS_SIZE_BYTES));

@@ -31,12 +31,15 @@ impl fmt::Display for Ban {
 const UNDER: &str = "(domain = ?1 OR substr(domain, -length(?1) - 1) = '.' || ?1)";
 
 impl Ledger {
-    /// Returns how many messages it removed.
+    /// Stores a ban, and removes what it covers. Returns how many messages that were.
     pub(crate) fn ban(&self, ban: &Ban) -> Answer<usize> {
         self.run("INSERT OR IGNORE INTO bans VALUES (?)", [ban.to_string()])?;
         match ban {
-            Ban::Domain(domain) => Ok(self.remove(UNDER, [domain])?
-                + self.run(&format!("DELETE FROM messages WHERE {UNDER}"), [domain])?),
+            Ban::Domain(domain) => {
+                let offers = self.remove(UNDER, [domain])?;
+                let quotes = self.run(&format!("DELETE FROM messages WHERE {UNDER}"), [domain])?;
+                Ok(offers + quotes)
+            }
             Ban::Wish(id) => {
                 self.close_wish(*id.as_bytes())?;
                 self.remove("domain IS NULL AND id = ?", [id.as_bytes()])
@@ -65,14 +68,14 @@ impl Ledger {
         let Some(bytes) = IntentId::beginning(text) else {
             return Ok(Vec::new());
         };
-        let ids = "SELECT DISTINCT id FROM notices WHERE domain IS NULL AND substr(id, 1, length(?1)) = ?1";
-        let ids = self
-            .column::<[u8; 16]>(ids, [bytes])?
-            .into_iter()
-            .map(IntentId::from);
+        let sql = "SELECT DISTINCT id FROM notices \
+            WHERE domain IS NULL AND substr(id, 1, length(?1)) = ?1";
+        let ids: Vec<[u8; 16]> = self.column(sql, [bytes])?;
+        let ids = ids.into_iter().map(IntentId::from);
         Ok(ids.filter(|id| id.long().starts_with(text)).collect())
     }
 
+    /// Refuses a domain, a wish or a market, in its written form, if it is banned.
     pub(crate) fn check_not_banned(&self, name: &str) -> Answer<()> {
         if self.number("SELECT count(*) FROM bans WHERE name = ?", [name])? == 0 {
             Ok(())
@@ -81,8 +84,15 @@ impl Ledger {
         }
     }
 
+    /// Refuses a domain if it or any domain above it is banned.
     pub(super) fn check_domain_not_banned(&self, domain: &str) -> Answer<()> {
-        std::iter::successors(Some(domain), |name| Some(name.split_once('.')?.1))
-            .try_for_each(|name| self.check_not_banned(name))
+        let mut name = domain;
+        loop {
+            self.check_not_banned(name)?;
+            match name.split_once('.') {
+                Some((_, parent)) => name = parent,
+                None => return Ok(()),
+            }
+        }
     }
 }

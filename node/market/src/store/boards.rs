@@ -5,6 +5,8 @@
 //! origin brought it. What ended a message is kept until that message would have expired, which for
 //! a seller means the longest life of any offer.
 
+use std::cmp::Ordering;
+
 use allod_core::market::json::{BoardPage, PAGE_MAX};
 use allod_protocol::model::{
     codec::Coded,
@@ -27,9 +29,16 @@ use crate::{
     refusal::{Answer, Refusal},
 };
 
-/// A notice of a slot: its position, origin, rank, id, end of keeping, and whether it is more than
-/// remembered.
-type Rival = (i64, String, i64, [u8; 16], i64, bool);
+/// A stored notice that competes with a new one for its slot.
+struct Rival {
+    seq: i64,
+    is_same_origin: bool,
+    /// How it ranks against the new notice.
+    standing: Ordering,
+    retained_until: i64,
+    /// It was taken off its board, and is only remembered.
+    is_removed: bool,
+}
 
 impl Ledger {
     /// Takes an offer or a withdrawal that was posted here.
@@ -53,110 +62,139 @@ impl Ledger {
         let now = self.now();
         entry.check_not_ahead(now)?;
         self.check_entry_not_banned(entry, origin)?;
-        let rivals = "SELECT seq, origin, rank, id, kept_until, signed IS NOT NULL FROM notices WHERE board = ? AND slot = ?";
-        let mut rivals: Vec<Rival> = self.rows(rivals, params![board, entry.slot])?;
-        rivals.retain(|rival| entry.seller.is_some() || rival.1 == origin);
-        let standing = |rival: &Rival| (rival.2, rival.3).cmp(&(entry.rank, entry.id));
 
+        let rivals = self.load_rivals(board, origin, entry)?;
+        let is_outranked = rivals.iter().any(|rival| rival.standing.is_gt());
         // An expired message still ends an earlier one that would outlive it.
-        if rivals.iter().any(|rival| standing(rival).is_gt())
-            || (entry.kept_until() <= now && rivals.is_empty())
-        {
+        let is_obsolete = entry.kept_until() <= now && rivals.is_empty();
+        if is_outranked || is_obsolete {
             return Err(Refusal::Over);
         }
 
-        if rivals
-            .iter()
-            .any(|rival| standing(rival).is_eq() && rival.1 == origin && rival.5)
-        {
+        let is_duplicate =
+            |rival: &Rival| rival.standing.is_eq() && rival.is_same_origin && !rival.is_removed;
+        if rivals.iter().any(is_duplicate) {
             return Ok(false);
         }
 
-        let mut kept_until = millis(entry.kept_until());
+        let mut retained_until = millis(entry.kept_until());
         let mut replaces = false;
-        for rival in rivals
-            .iter()
-            .filter(|rival| standing(rival).is_lt() || rival.1 == origin)
-        {
-            kept_until = kept_until.max(rival.4);
-            replaces = true;
-            self.run("DELETE FROM notices WHERE seq = ?", [rival.0])?;
+        for rival in &rivals {
+            if rival.standing.is_lt() || rival.is_same_origin {
+                retained_until = retained_until.max(rival.retained_until);
+                replaces = true;
+                self.run("DELETE FROM notices WHERE seq = ?", [rival.seq])?;
+            }
         }
 
-        let signed = notice.encode();
-        // A notice also bears the rows by which readers learn that its forerunners are gone.
-        let gone =
+        // A notice's weight includes the rows that show readers that its predecessors are gone.
+        let sql =
             "SELECT count(*) FROM listings WHERE board = ? AND slot = ? AND is_gone AND until > ?";
-        let gone = self.number(gone, params![board, entry.slot, millis(now)])?;
+        let gone_count = self.number(sql, params![board, entry.slot, millis(now)])?;
         if entry.is_open() {
-            VERSIONS_A_NAME.allows(gone + 1)?;
+            VERSIONS_A_NAME.allows(gone_count + 1)?;
         }
+        let signed = notice.encode();
+        let weight = signed.len() + (1 + gone_count as usize) * WEIGHT_MIN_BYTES;
 
-        let weight = signed.len() + (1 + gone as usize) * WEIGHT_MIN_BYTES;
-        // What ends a held message needs no room, and a wish of our own had its room when it was
+        // What ends a stored message needs no space, and a wish of our own was checked when it was
         // posted.
-        if (entry.is_open() || !replaces) && (via.is_some() || entry.seller.is_some()) {
+        let ends_stored_message = !entry.is_open() && replaces;
+        let is_own_wish = via.is_none() && entry.seller.is_none();
+        if !ends_stored_message && !is_own_wish {
             self.check_room()?;
-            via.map_or(Ok(()), |via| self.check_share(via, origin, weight as u64))?;
+            if let Some(via) = via {
+                self.check_share(via, origin, weight as u64)?;
+            }
         }
-
         self.check_seller(entry, rivals.is_empty())?;
-        let (domain, key) = entry
-            .seller
-            .as_ref()
-            .map(|claim| (claim.domain.as_str(), claim.key))
-            .unzip();
+
+        let seller = entry.seller.as_ref();
+        let domain = seller.map(|claim| claim.domain.as_str());
         let seq = self.next_seq()?;
-        let via = via.unwrap_or(&self.url).as_str();
-        let until = millis(entry.until);
-        let slot = entry.slot;
-        let id = entry.id;
-        let rank = entry.rank;
-        let owner = domain.map(registered);
-        let weight = weight as i64;
         let row = params![
-            seq, board, slot, origin, via, id, rank, until, kept_until, domain, owner, key, weight,
+            seq,
+            board,
+            entry.slot,
+            origin,
+            via.unwrap_or(&self.url).as_str(),
+            entry.id,
+            entry.rank,
+            millis(entry.until),
+            retained_until,
+            domain,
+            domain.map(registered),
+            seller.map(|claim| claim.key),
+            weight as i64,
             signed
         ];
         self.run(
             "INSERT INTO notices VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
             row,
         )?;
+
         self.relist(board, entry.slot)?;
         self.news.notify_one();
         Ok(true)
+    }
+
+    /// Loads the notices in an entry's slot. A seller's messages compete across origins, and a
+    /// wish's only within one.
+    fn load_rivals(&self, board: &str, origin: &str, entry: &Entry) -> Answer<Vec<Rival>> {
+        let sql = "SELECT seq, origin, rank, id, kept_until, signed IS NOT NULL FROM notices \
+            WHERE board = ? AND slot = ?";
+        let rows: Vec<(i64, String, i64, [u8; 16], i64, bool)> =
+            self.rows(sql, params![board, entry.slot])?;
+
+        let mut rivals = Vec::new();
+        for (seq, rival_origin, rank, id, retained_until, has_body) in rows {
+            let is_same_origin = rival_origin == origin;
+            if entry.seller.is_some() || is_same_origin {
+                rivals.push(Rival {
+                    seq,
+                    is_same_origin,
+                    standing: (rank, id).cmp(&(entry.rank, entry.id)),
+                    retained_until,
+                    is_removed: !has_body,
+                });
+            }
+        }
+        Ok(rivals)
     }
 
     /// Reads one page of a board. A cursor holds a position, and the day on which its reader was
     /// last up to date.
     pub(crate) fn board(&mut self, board: &Board, after: &str, by: Address) -> Answer<BoardPage> {
         self.reads.check(by, 0, self.now())?;
-        let known = self
+        let cursor = self
             .positions::<2>(after)?
             .filter(|[_, day]| *day >= self.today() - 1);
-        let [mut seq, mut day] = known.unwrap_or([0, self.today()]);
-        let listed = format!(
+        let [mut seq, mut day] = cursor.unwrap_or([0, self.today()]);
+
+        let condition = if cursor.is_some() {
+            ""
+        } else {
+            "AND NOT is_gone"
+        };
+        let limit = PAGE_MAX + 1;
+        let sql = format!(
             "SELECT seq, id, iif(is_gone, NULL, (SELECT signed FROM notices WHERE board = listings.board
                 AND slot = listings.slot AND rank % 2 = 0 AND signed IS NOT NULL))
-            FROM listings WHERE board = ? AND seq > ? AND until > ? {} ORDER BY seq LIMIT {}",
-            if known.is_some() { "" } else { "AND NOT is_gone" },
-            PAGE_MAX + 1
+            FROM listings WHERE board = ? AND seq > ? AND until > ? {condition} ORDER BY seq LIMIT {limit}"
         );
         let listed: Vec<(i64, [u8; 16], Option<Vec<u8>>)> =
-            self.rows(&listed, params![board.to_string(), seq, millis(self.now())])?;
-        let restarted = known.is_none() && !after.is_empty();
+            self.rows(&sql, params![board.to_string(), seq, millis(self.now())])?;
+
+        let restarted = cursor.is_none() && !after.is_empty();
         let mut page = BoardPage {
             more: listed.len() > PAGE_MAX,
             restarted,
             ..BoardPage::default()
         };
-
         for (position, id, signed) in listed.into_iter().take(PAGE_MAX) {
             seq = position;
-            match signed
-                .and_then(|signed| Notice::decode(&signed).ok())
-                .map(|notice| notice.statement.content)
-            {
+            let notice = signed.and_then(|signed| Notice::decode(&signed).ok());
+            match notice.map(|notice| notice.statement.content) {
                 Some(Content::Post(body)) => page.items.push(item(id, &body)),
                 _ => page.gone.push(HEXLOWER.encode(&id)),
             }
@@ -179,6 +217,7 @@ impl Ledger {
         })
     }
 
+    /// Makes a notice with this market as its origin.
     pub(super) fn sign(&self, board: String, content: Content) -> Notice {
         Statement {
             origin: self.url.clone(),
@@ -192,10 +231,11 @@ impl Ledger {
     /// Takes the open notices that a condition selects off their boards. Returns how many there
     /// were.
     pub(super) fn remove(&self, condition: &str, values: impl Params) -> Answer<usize> {
-        let open = format!(
-            "SELECT seq, board, slot FROM notices WHERE rank % 2 = 0 AND signed IS NOT NULL AND {condition}"
+        let sql = format!(
+            "SELECT seq, board, slot FROM notices \
+                WHERE rank % 2 = 0 AND signed IS NOT NULL AND {condition}"
         );
-        let open: Vec<(i64, String, [u8; 16])> = self.rows(&open, values)?;
+        let open: Vec<(i64, String, [u8; 16])> = self.rows(&sql, values)?;
         for (seq, board, slot) in &open {
             self.run(
                 "UPDATE notices SET signed = NULL, weight = ? WHERE seq = ?",
@@ -208,21 +248,21 @@ impl Ledger {
 
     /// Makes the listing of a slot follow its notices.
     fn relist(&self, board: &str, slot: [u8; 16]) -> Answer<()> {
-        let open = "SELECT id, until FROM notices WHERE board = ? AND slot = ? AND rank % 2 = 0 AND signed IS NOT NULL";
-        let open: Option<([u8; 16], i64)> = self.rows(open, params![board, slot])?.pop();
-        let listed = "SELECT seq, id FROM listings WHERE board = ? AND slot = ? AND NOT is_gone";
-        let listed: Option<(i64, [u8; 16])> = self.rows(listed, params![board, slot])?.pop();
-        if open.map(|open| open.0) == listed.map(|listed| listed.1) {
+        let sql = "SELECT id, until FROM notices \
+            WHERE board = ? AND slot = ? AND rank % 2 = 0 AND signed IS NOT NULL";
+        let open: Option<([u8; 16], i64)> = self.rows(sql, params![board, slot])?.pop();
+        let sql = "SELECT seq, id FROM listings WHERE board = ? AND slot = ? AND NOT is_gone";
+        let listed: Option<(i64, [u8; 16])> = self.rows(sql, params![board, slot])?.pop();
+        if open.map(|(id, _)| id) == listed.map(|(_, id)| id) {
             return Ok(());
         }
 
-        if let Some((seq, _)) = listed {
-            let gone =
+        if let Some((old_seq, _)) = listed {
+            let sql =
                 "UPDATE listings SET seq = ?, is_gone = TRUE, until = min(until, ?) WHERE seq = ?";
-            self.run(
-                gone,
-                [self.next_seq()?, millis(self.now().after(GONE_KEPT)), seq],
-            )?;
+            let new_seq = self.next_seq()?;
+            let until = millis(self.now().after(GONE_KEPT));
+            self.run(sql, [new_seq, until, old_seq])?;
         }
 
         if let Some((id, until)) = open {
@@ -244,13 +284,14 @@ impl Ledger {
         }
     }
 
-    /// The proof comes last, so that no site is asked about a message that would be refused anyway.
+    /// Checks a seller's limits on a board, and its proof. The proof comes last, so that no site is
+    /// asked about a message that would be refused anyway.
     fn check_seller(&self, entry: &Entry, is_new_name: bool) -> Answer<()> {
         let Some(claim) = &entry.seller else {
             return Ok(());
         };
 
-        let others = "SELECT count(DISTINCT slot),
+        let sql = "SELECT count(DISTINCT slot),
                 count(DISTINCT iif(rank % 2 = 0 AND signed IS NOT NULL AND until > ?, slot, NULL))
             FROM notices WHERE registered = ? AND board = ? AND slot != ?";
         let values = params![
@@ -259,12 +300,14 @@ impl Ledger {
             entry.board.to_string(),
             entry.slot
         ];
-        let (names, open): (i64, i64) = self.rows(others, values)?.pop().unwrap_or_default();
+        let (other_names, other_offers): (i64, i64) =
+            self.rows(sql, values)?.pop().unwrap_or_default();
+
         if entry.is_open() {
-            OFFERS_A_BOARD.allows(open.cast_unsigned() + 1)?;
+            OFFERS_A_BOARD.allows(other_offers.cast_unsigned() + 1)?;
         }
         if is_new_name {
-            NAMES_A_BOARD.allows(names.cast_unsigned() + 1)?;
+            NAMES_A_BOARD.allows(other_names.cast_unsigned() + 1)?;
         }
         self.check_proven(claim)
     }
@@ -272,22 +315,21 @@ impl Ledger {
     /// Keeps a linked market, an origin, and all other markets together within their shares of the
     /// size.
     fn check_share(&self, via: &MarketUrl, origin: &str, weight: u64) -> Answer<()> {
-        let all = self.size_max_bytes / 2;
-        let of_link = all / self.number("SELECT count(*) FROM links", [])?.max(1);
-        let fits = |condition, name, most| -> Answer<bool> {
-            Ok(self.number(
-                &format!("SELECT sum(weight) FROM usage WHERE {condition} ?"),
-                [name],
-            )? + weight
-                <= most)
-        };
-        let is_within = fits("origin =", origin, of_link / ORIGINS_A_SHARE)?
-            && fits("via =", via.as_str(), of_link)?
-            && fits("via !=", self.url.as_str(), all)?;
-        if is_within {
-            Ok(())
-        } else {
-            Err(Refusal::FULL)
+        let all_links_max = self.size_max_bytes / 2;
+        let link_count = self.number("SELECT count(*) FROM links", [])?;
+        let link_max = all_links_max / link_count.max(1);
+
+        let shares = [
+            ("origin =", origin, link_max / ORIGINS_A_SHARE),
+            ("via =", via.as_str(), link_max),
+            ("via !=", self.url.as_str(), all_links_max),
+        ];
+        for (condition, market, max_bytes) in shares {
+            let sql = format!("SELECT sum(weight) FROM usage WHERE {condition} ?");
+            if self.number(&sql, [market])? + weight > max_bytes {
+                return Err(Refusal::FULL);
+            }
         }
+        Ok(())
     }
 }

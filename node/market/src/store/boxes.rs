@@ -24,13 +24,31 @@ use crate::{
 
 pub(super) const NO_BOX: Refusal = Refusal::NotFound("No box of this name is open here.");
 
-/// The `read_day` of a box that its owner has closed, and that takes quotes until the round tells
-/// of the closing.
+/// The `read_day` of a box that its owner has closed, and that takes quotes until the round
+/// publishes the closing.
 pub(super) const CLOSING: i64 = i64::MAX;
 
-const QUOTE: i64 = 0;
-const CHOICE: i64 = 1;
-pub(super) const KEPT: i64 = 2;
+/// The kind of a stored message, with its number in the column `kind`.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum MessageKind {
+    Quote = 0,
+    Choice = 1,
+    Kept = 2,
+}
+
+impl MessageKind {
+    pub(super) const fn to_sql(self) -> i64 {
+        self as i64
+    }
+}
+
+/// The message that occupies a slot.
+struct StoredMessage {
+    seq: i64,
+    id: [u8; 16],
+    until: i64,
+    weight: i64,
+}
 
 impl Ledger {
     /// Opens a box or renews it. Returns whether it is new, or was in a restored copy.
@@ -38,6 +56,7 @@ impl Ledger {
         if self.touch(name)? {
             return self.acknowledge_restore(name);
         }
+
         self.check_room()?;
         self.daily.boxes.charge(from, 1, self.now())?;
         self.run(
@@ -52,11 +71,10 @@ impl Ledger {
     /// to it.
     pub(crate) fn close_box(&mut self, name: BoxName) -> Answer<()> {
         self.close_wish_of(name)?;
-        if self.number(
-            "SELECT count(*) FROM wishes WHERE box = ? AND state = 'closing'",
-            [name.0],
-        )? > 0
-        {
+
+        let sql = "SELECT count(*) FROM wishes WHERE box = ? AND state = 'closing'";
+        let awaits_round = self.number(sql, [name.0])? > 0;
+        if awaits_round {
             self.run(
                 "UPDATE boxes SET read_day = ? WHERE name = ?",
                 params![CLOSING, name.0],
@@ -80,6 +98,7 @@ impl Ledger {
     ) -> Answer<()> {
         self.check_not_of_a_wish(to)?;
         self.check_box(to)?;
+
         let now = self.now();
         let follows = self.last_seq()?;
         let is_pairing = matches!(part, Some(Part::PairRequest(_)));
@@ -112,35 +131,29 @@ impl Ledger {
     ) -> Answer<()> {
         let id = Post::id(body);
         let now = self.now();
-        let (kind, slot, until, domain) = match post {
-            Post::Quote(quote) => (
-                QUOTE,
-                id,
-                self.quoted_until(to, quote)?,
-                Some(quote.seller.domain.as_str()),
-            ),
-            Post::Choice(_) => (CHOICE, id, now.after(CHOICE_LIFE), None),
-            Post::Kept { slot, .. } => (KEPT, *slot, now.after(KEPT_LIFE), None),
+        let (kind, slot, until) = match post {
+            Post::Quote(quote) => (MessageKind::Quote, id, self.quoted_until(to, quote)?),
+            Post::Choice(_) => (MessageKind::Choice, id, now.after(CHOICE_LIFE)),
+            Post::Kept { slot, .. } => (MessageKind::Kept, *slot, now.after(KEPT_LIFE)),
             _ => return Err(Refusal::Malformed("This message is for a board.")),
         };
-
-        if kind != QUOTE {
+        if kind != MessageKind::Quote {
             self.check_not_of_a_wish(to)?;
         }
-
         self.check_box(to)?;
-        let held = "SELECT seq, id, until, weight FROM messages WHERE box = ? AND kind = ? AND slot = ? AND until > ?";
-        let held: Option<(i64, [u8; 16], i64, i64)> = self
-            .rows(held, params![to.0, kind, slot, millis(now)])?
-            .pop();
-        if let Some((seq, _, held_until, _)) = held.filter(|held| held.1 == id) {
+
+        let previous = self.load_slot(to, kind, slot, now)?;
+        if let Some(previous) = &previous
+            && previous.id == id
+        {
             // In the second half of its life a repeat renews a message, and counts, so that nothing
             // stays for free.
-            if held_until - millis(now) <= millis(until) - held_until {
+            let is_half_over = previous.until - millis(now) <= millis(until) - previous.until;
+            if is_half_over {
                 self.charge(from, kind, body)?;
                 self.run(
                     "UPDATE messages SET until = ? WHERE seq = ?",
-                    [millis(until), seq],
+                    [millis(until), previous.seq],
                 )?;
             }
             return Ok(());
@@ -148,54 +161,38 @@ impl Ledger {
 
         self.run(
             "DELETE FROM messages WHERE box = ? AND kind = ? AND slot = ?",
-            params![to.0, kind, slot],
+            params![to.0, kind.to_sql(), slot],
         )?;
-        let weight = weight(body) as i64;
-        let opens_slot = kind == KEPT && held.is_none();
+        let opens_slot = kind == MessageKind::Kept && previous.is_none();
         if opens_slot {
             self.daily.slots.check_for(from, to, 1, now)?;
         }
+        let weight = self.find_space(to, from, kind, body, previous.as_ref())?;
 
-        let room = if opens_slot && weight <= KEPT_GRACE_BYTES as i64 {
-            self.make_slot(to, from)
-        } else {
-            self.check_room_in(to, kind, weight)
-        };
-        let weight = match (room, held) {
-            (Ok(()), _) => weight,
-            // A replacement may be a taking back. It keeps the weight that had room, so it can't
-            // grow step by step.
-            (Err(Refusal::Limit(_)), Some((.., had)))
-                if weight <= had + KEPT_GRACE_BYTES as i64 =>
-            {
-                had
-            }
-            (Err(refusal), _) => return Err(refusal),
-        };
-
+        let mut domain = None;
         if let Post::Quote(quote) = post {
             self.check_quote(to, quote)?;
+            domain = Some(quote.seller.domain.as_str());
         }
-
         self.charge(from, kind, body)?;
+
         let seq = self.next_seq()?;
         let row = params![
             seq,
             to.0,
             id,
-            kind,
+            kind.to_sql(),
             slot,
             domain,
             weight,
             millis(until),
             body
         ];
-
         self.run(
             "INSERT INTO messages VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
             row,
         )?;
-        if kind == KEPT {
+        if kind == MessageKind::Kept {
             self.note_sender(to, seq, from)?;
         }
         if opens_slot {
@@ -206,33 +203,85 @@ impl Ledger {
         Ok(())
     }
 
+    /// Loads the message in a slot, unless it has expired.
+    fn load_slot(
+        &self,
+        name: BoxName,
+        kind: MessageKind,
+        slot: [u8; 16],
+        now: Timestamp,
+    ) -> Answer<Option<StoredMessage>> {
+        let sql = "SELECT seq, id, until, weight FROM messages \
+            WHERE box = ? AND kind = ? AND slot = ? AND until > ?";
+        let row: Option<(i64, [u8; 16], i64, i64)> = self
+            .rows(sql, params![name.0, kind.to_sql(), slot, millis(now)])?
+            .pop();
+        Ok(row.map(|(seq, id, until, weight)| StoredMessage {
+            seq,
+            id,
+            until,
+            weight,
+        }))
+    }
+
+    /// Finds space in a box for a message that may replace another. Returns the weight to store for
+    /// it.
+    fn find_space(
+        &mut self,
+        to: BoxName,
+        from: Address,
+        kind: MessageKind,
+        body: &[u8],
+        replaced: Option<&StoredMessage>,
+    ) -> Answer<i64> {
+        let weight = weight(body) as i64;
+        let grace = KEPT_GRACE_BYTES as i64;
+        let space = if kind == MessageKind::Kept && replaced.is_none() && weight <= grace {
+            self.make_slot(to, from)
+        } else {
+            self.check_room_in(to, kind, weight)
+        };
+
+        match (space, replaced) {
+            (Ok(()), _) => Ok(weight),
+            // A replacement may be a revocation. It keeps the weight that was admitted, so it can't
+            // grow step by step.
+            (Err(Refusal::Limit(_)), Some(replaced)) if weight <= replaced.weight + grace => {
+                Ok(replaced.weight)
+            }
+            (Err(refusal), _) => Err(refusal),
+        }
+    }
+
     /// Reads boxes after their cursors. Strangers can use up an address's allowance by filling one
     /// of its boxes, so each box still gets a few small items beyond it.
     pub(crate) fn read(&mut self, boxes: &[(BoxName, String)], by: Address) -> Answer<Mail> {
-        let is_spent = self.reads.check(by, 0, self.now()).is_err();
         let mut mail = Mail::default();
-        let mut room = Room {
+        let mut budget = Room {
             bytes: ANSWER_BODIES_BYTES,
             items: ITEMS_AN_ANSWER,
-            is_spent,
+            is_spent: self.reads.check(by, 0, self.now()).is_err(),
         };
-        let mut waiting = Vec::new();
+
+        let mut open_boxes = Vec::new();
         for (name, after) in boxes {
-            if self.touch(*name)? && !self.is_restored(*name)? {
-                let cursor = self.positions(after)?.unwrap_or([0, 0]);
-                self.frames.acknowledge(*name, cursor[1]);
-                self.slots.note_read(*name, cursor[0]);
-                waiting.push((self.unread_weight(*name, cursor[0])?, *name, cursor));
-            } else {
+            if !self.touch(*name)? || self.is_restored(*name)? {
                 mail.missing.push(HEXLOWER.encode(&name.0));
+                continue;
             }
+
+            let [stored_seq, frame_seq] = self.positions(after)?.unwrap_or([0, 0]);
+            self.frames.acknowledge(*name, frame_seq);
+            self.slots.note_read(*name, stored_seq);
+            let unread_weight = self.unread_weight(*name, stored_seq)?;
+            open_boxes.push((unread_weight, *name, [stored_seq, frame_seq]));
         }
 
         // The emptiest boxes come first, or a flood at one would fill every answer.
-        waiting.sort_by_key(|(weight, ..)| *weight);
-        for (weight, name, cursor) in waiting {
-            if weight > 0 && room.is_left() {
-                mail.boxes.extend(self.read_box(name, cursor, &mut room)?);
+        open_boxes.sort_by_key(|(unread_weight, ..)| *unread_weight);
+        for (unread_weight, name, cursor) in open_boxes {
+            if unread_weight > 0 && budget.is_left() {
+                mail.boxes.extend(self.read_box(name, cursor, &mut budget)?);
             }
         }
 
@@ -240,79 +289,80 @@ impl Ledger {
         Ok(mail)
     }
 
+    /// The weight of a box's frames, and of its stored messages after `stored_seq`.
     fn unread_weight(&self, name: BoxName, stored_seq: i64) -> Answer<u64> {
-        let stored =
+        let frames = self.frames.of(name, self.now());
+        let frames_weight: u64 = frames.map(|frame| weight(&frame.body)).sum();
+
+        let sql =
             "SELECT ifnull(sum(weight), 0) FROM messages WHERE box = ? AND seq > ? AND until > ?";
-        let frames = self
-            .frames
-            .of(name, self.now())
-            .map(|frame| weight(&frame.body));
-        Ok(
-            self.number(stored, params![name.0, stored_seq, millis(self.now())])?
-                + frames.sum::<u64>(),
-        )
+        let stored_weight = self.number(sql, params![name.0, stored_seq, millis(self.now())])?;
+        Ok(stored_weight + frames_weight)
     }
 
+    /// Reads a box's stored messages and frames in the order of their arrival, as far as the budget
+    /// allows.
     fn read_box(
         &mut self,
         name: BoxName,
         cursor: [i64; 2],
-        room: &mut Room,
+        budget: &mut Room,
     ) -> Answer<Option<BoxPage>> {
         let [mut stored_seq, mut frame_seq] = cursor;
         let now = self.now();
-        let stored =
+        let sql =
             "SELECT seq, id FROM messages WHERE box = ? AND seq > ? AND until > ? ORDER BY seq";
-        let stored = format!("{stored} LIMIT {ITEMS_AN_ANSWER}");
+        let sql = format!("{sql} LIMIT {ITEMS_AN_ANSWER}");
         let stored: Vec<(i64, [u8; 16])> =
-            self.rows(&stored, params![name.0, stored_seq, millis(now)])?;
+            self.rows(&sql, params![name.0, stored_seq, millis(now)])?;
         let mut stored = stored.into_iter().peekable();
         let mut frames = self.frames.of(name, now).peekable();
-        let mut items = Vec::new();
-        let is_spent = room.is_spent;
 
-        while room.is_left() {
+        let mut items = Vec::new();
+        while budget.is_left() {
             let next_stored = stored.peek().map_or(i64::MAX, |(seq, _)| *seq);
-            let (id, body) =
-                if let Some(frame) = frames.next_if(|frame| frame.follows < next_stored) {
-                    frame_seq = frame.seq;
-                    // Its sender has paid for the first read. If a frame had to wait, junk could
-                    // close a counter.
-                    let is_repeated = frame.was_read.replace(true);
-                    if is_repeated
-                        && is_spent
-                        && self
-                            .spare_reads
-                            .charge(name, weight(&frame.body), now)
-                            .is_err()
-                    {
-                        continue;
-                    }
-                    (frame.id, frame.body.clone())
-                } else if let Some((seq, id)) = stored.next() {
-                    let body: Vec<u8> = self
-                        .value("SELECT body FROM messages WHERE seq = ?", [seq])?
-                        .unwrap_or_default();
-                    if is_spent && self.spare_reads.charge(name, weight(&body), now).is_err() {
-                        // The stored messages wait for the next minute, and frames pass them.
-                        stored.by_ref().for_each(drop);
-                        continue;
-                    }
-                    stored_seq = seq;
-                    (id, body)
-                } else {
-                    break;
-                };
-            room.bytes = room.bytes.saturating_sub(body.len());
-            room.items -= 1;
-            items.push(item(id, &body));
+            if let Some(frame) = frames.next_if(|frame| frame.follows < next_stored) {
+                frame_seq = frame.seq;
+                // Its sender has paid for the first read. If a frame had to wait, junk could close
+                // a counter.
+                let is_repeated = frame.was_read.replace(true);
+                let needs_spare = is_repeated && budget.is_spent;
+                if needs_spare
+                    && self
+                        .spare_reads
+                        .charge(name, weight(&frame.body), now)
+                        .is_err()
+                {
+                    continue;
+                }
+
+                budget.spend(&frame.body);
+                items.push(item(frame.id, &frame.body));
+            } else if let Some((seq, id)) = stored.next() {
+                let body: Vec<u8> = self
+                    .value("SELECT body FROM messages WHERE seq = ?", [seq])?
+                    .unwrap_or_default();
+                if budget.is_spent && self.spare_reads.charge(name, weight(&body), now).is_err() {
+                    // The stored messages wait for the next minute, and frames pass them.
+                    stored.by_ref().for_each(drop);
+                    continue;
+                }
+
+                stored_seq = seq;
+                budget.spend(&body);
+                items.push(item(id, &body));
+            } else {
+                break;
+            }
         }
 
-        let next = self.cursor(&[stored_seq, frame_seq]);
-        Ok((!items.is_empty()).then(|| BoxPage {
+        if items.is_empty() {
+            return Ok(None);
+        }
+        Ok(Some(BoxPage {
             name: HEXLOWER.encode(&name.0),
             items,
-            next,
+            next: self.cursor(&[stored_seq, frame_seq]),
         }))
     }
 
@@ -322,7 +372,7 @@ impl Ledger {
             .ok_or(NO_BOX)
     }
 
-    /// The answer is the same whether the wish is open or closed.
+    /// Refuses the box of a wish, in the same words whether the wish is open or closed.
     fn check_not_of_a_wish(&self, name: BoxName) -> Answer<()> {
         let is_free = self.number("SELECT count(*) FROM wishes WHERE box = ?", [name.0])? == 0;
         if is_free {
@@ -332,32 +382,24 @@ impl Ledger {
         }
     }
 
-    fn check_room_in(&self, name: BoxName, kind: i64, weight: i64) -> Answer<()> {
+    /// Checks that the market and the box have space for one more message of this kind and weight.
+    fn check_room_in(&self, name: BoxName, kind: MessageKind, weight: i64) -> Answer<()> {
         self.check_room()?;
-        let exempt_bytes = if kind == KEPT {
-            KEPT_GRACE_BYTES as i64
-        } else {
-            0
-        };
-        let others =
-            "SELECT count(*), ifnull(sum(weight) FILTER (WHERE weight > ?), 0) FROM messages
-            WHERE box = ? AND kind = ? AND until > ?";
 
-        let (count, held): (i64, i64) = self
-            .rows(
-                others,
-                params![exempt_bytes, name.0, kind, millis(self.now())],
-            )?
-            .pop()
-            .unwrap_or_default();
-        if kind == KEPT {
+        let is_kept = kind == MessageKind::Kept;
+        let exempt_bytes = if is_kept { KEPT_GRACE_BYTES as i64 } else { 0 };
+        let sql = "SELECT count(*), ifnull(sum(weight) FILTER (WHERE weight > ?), 0) FROM messages
+            WHERE box = ? AND kind = ? AND until > ?";
+        let values = params![exempt_bytes, name.0, kind.to_sql(), millis(self.now())];
+        let (count, stored_weight): (i64, i64) = self.rows(sql, values)?.pop().unwrap_or_default();
+
+        if is_kept {
             SLOTS_A_BOX.allows(count.cast_unsigned() + 1)?;
         }
-
         if weight <= exempt_bytes {
             Ok(())
         } else {
-            BOX_BYTES.allows((held + weight).cast_unsigned())
+            BOX_BYTES.allows((stored_weight + weight).cast_unsigned())
         }
     }
 
@@ -370,27 +412,30 @@ impl Ledger {
         Ok(day.is_some_and(|day| day != CLOSING))
     }
 
-    fn charge(&mut self, from: Address, kind: i64, body: &[u8]) -> Answer<()> {
-        if kind == CHOICE {
+    /// Counts a message against its sender's daily limits.
+    fn charge(&mut self, from: Address, kind: MessageKind, body: &[u8]) -> Answer<()> {
+        if kind == MessageKind::Choice {
             self.daily.choices.charge(from, 1, self.now())?;
         }
         self.daily.bytes.charge(from, weight(body), self.now())
     }
 
+    /// When a quote expires. It refuses a banned seller, and a wish that is not open.
     fn quoted_until(&self, to: BoxName, quote: &Quote) -> Answer<Timestamp> {
         self.check_domain_not_banned(&quote.seller.domain)?;
         Ok(self.open_until(to, &quote.wish)?.after(QUOTE_GRACE))
     }
 
+    /// Checks the limits on quotes for one wish, and the seller's proof.
     fn check_quote(&self, to: BoxName, quote: &Quote) -> Answer<()> {
         let sellers: Vec<String> = self.column(
             "SELECT domain FROM messages WHERE box = ? AND kind = ?",
-            params![to.0, QUOTE],
+            params![to.0, MessageKind::Quote.to_sql()],
         )?;
-        let own = sellers
+        let same_seller = sellers
             .iter()
             .filter(|domain| registered(domain) == registered(&quote.seller.domain));
-        QUOTES_A_WISH.allows(own.count() as u64 + 1)?;
+        QUOTES_A_WISH.allows(same_seller.count() as u64 + 1)?;
         QUOTES_A_BOX.allows(sellers.len() as u64 + 1)?;
         self.check_proven(&claim(&quote.seller))
     }
@@ -408,8 +453,14 @@ impl Room {
     fn is_left(&self) -> bool {
         self.bytes > 0 && self.items > 0
     }
+
+    fn spend(&mut self, body: &[u8]) {
+        self.bytes = self.bytes.saturating_sub(body.len());
+        self.items -= 1;
+    }
 }
 
+/// Encodes a message for an answer's JSON.
 pub(super) fn item(id: [u8; 16], body: &[u8]) -> Item {
     Item {
         id: HEXLOWER.encode(&id),

@@ -15,6 +15,7 @@ use crate::{
     refusal::Answer,
 };
 
+/// The unread frames of all boxes.
 pub(super) struct Frames {
     boxes: HashMap<BoxName, VecDeque<Frame>>,
     room: Pool,
@@ -44,6 +45,7 @@ impl Default for Frames {
 }
 
 impl Frames {
+    /// Queues a frame, unless a limit of its box, of its sender or of the market is reached.
     pub(super) fn add(
         &mut self,
         to: BoxName,
@@ -53,19 +55,25 @@ impl Frames {
         follows: i64,
         now: Timestamp,
     ) -> Answer<()> {
-        let held: u64 = self.of(to, now).map(|frame| weight(&frame.body)).sum();
-        BOX_BYTES.allows(held + weight(&body))?;
-        let own = || {
-            self.of(to, now)
-                .filter(|frame| frame.from.site() == from.site())
-                .map(|frame| weight(&frame.body))
-        };
-        SENDER_FRAMES.allows(own().count() as u64 + 1)?;
-        SENDER_FRAME_BYTES.allows(own().sum::<u64>() + weight(&body))?;
-        let share = self.room.take(Some(from), weight(&body) as usize)?;
+        let new_weight = weight(&body);
+        let mut box_weight = 0;
+        let mut sender_weight = 0;
+        let mut sender_frames = 0;
+        for frame in self.of(to, now) {
+            box_weight += weight(&frame.body);
+            if frame.from.site() == from.site() {
+                sender_weight += weight(&frame.body);
+                sender_frames += 1;
+            }
+        }
+
+        BOX_BYTES.allows(box_weight + new_weight)?;
+        SENDER_FRAMES.allows(sender_frames + 1)?;
+        SENDER_FRAME_BYTES.allows(sender_weight + new_weight)?;
+        let share = self.room.take(Some(from), new_weight as usize)?;
+
         body.shrink_to_fit();
         self.last_seq = micros(now).max(self.last_seq + 1);
-
         let frame = Frame {
             seq: self.last_seq,
             follows,
@@ -111,6 +119,7 @@ impl Frames {
     }
 }
 
+/// A time in microseconds, which is the unit of positions.
 pub(super) fn micros(time: Timestamp) -> i64 {
     i64::try_from(time.as_millis())
         .unwrap_or(i64::MAX)

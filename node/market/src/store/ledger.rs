@@ -46,12 +46,14 @@ const SETTINGS: &str =
     PRAGMA secure_delete = ON; PRAGMA cache_size = -16384; PRAGMA journal_size_limit = 16777216;
     PRAGMA temp_store = MEMORY; PRAGMA fullfsync = ON;";
 
+/// The open database. Its methods are spread over the modules of `store`, by their subject.
 pub(crate) struct Ledger {
     db: Connection,
     pub(super) home: PathBuf,
     outside: Arc<dyn Outside>,
     pub(crate) url: MarketUrl,
     pub(crate) key: SigningIdentity,
+    /// A random number that identifies this database, so that a cursor from another is recognised.
     pub(super) disk: u64,
     pub(crate) size_max_bytes: u64,
     /// Measured when the transaction began.
@@ -145,20 +147,19 @@ impl Ledger {
         db.busy_timeout(BUSY_WAIT)?;
         db.set_prepared_statement_cache_capacity(128);
         db.execute_batch(SETTINGS)?;
-        match (
-            db.pragma_query_value(None, "user_version", |row| row.get(0))?,
-            url,
-        ) {
+
+        let format: i64 = db.pragma_query_value(None, "user_version", |row| row.get(0))?;
+        match (format, url) {
             (0, Some(url)) => create(&db, url)?,
             (0 | FORMAT, _) => {}
             _ => return Ok(None),
         }
 
+        let sql = "SELECT url, seed, disk FROM market";
         let (url, seed, disk): (String, [u8; 32], i64) =
-            db.query_row("SELECT url, seed, disk FROM market", [], |row| {
-                row.try_into()
-            })?;
+            db.query_row(sql, [], |row| row.try_into())?;
         db.execute_batch(include_str!("additions.sql"))?;
+
         Ok(Some(Self {
             db,
             home: home.to_owned(),
@@ -192,12 +193,15 @@ impl Ledger {
         );
     }
 
+    /// Begins a transaction, and measures whether the market is full.
     pub(crate) fn begin(&mut self) -> Answer<()> {
         self.run("BEGIN IMMEDIATE", [])?;
+
         let pragma = |name| self.number(name, []).unwrap_or_default();
         let page_bytes = pragma("PRAGMA page_size");
         let spare_bytes = pragma("PRAGMA freelist_count") * page_bytes;
         let used_bytes = (pragma("PRAGMA page_count") * page_bytes).saturating_sub(spare_bytes);
+
         self.used_bytes = used_bytes.saturating_sub(self.backups_bytes().unwrap_or_default());
         self.free_bytes = disk::free_and_whole_bytes(&self.home)
             .map_or(u64::MAX, |(free, _)| free)
@@ -221,13 +225,18 @@ impl Ledger {
         }
 
         let released = self.run("RELEASE attempt", []);
-        outcome.and_then(|value| released.map(|_| value))
+        let value = outcome?;
+        released?;
+        Ok(value)
     }
 
+    /// Commits the transaction, or rolls it back if that fails.
     pub(crate) fn commit(&mut self) -> Answer<()> {
-        self.run("COMMIT", [])
-            .map(drop)
-            .inspect_err(|_| drop(self.run("ROLLBACK", [])))
+        if let Err(refusal) = self.run("COMMIT", []) {
+            let _ = self.run("ROLLBACK", []);
+            return Err(refusal);
+        }
+        Ok(())
     }
 
     /// Removes some of what has expired. Returns whether more may be left.
@@ -242,29 +251,27 @@ impl Ledger {
             )?;
         }
 
-        let mut is_more = false;
-        for (table, key, column, bound) in [
+        // A row has expired once its column is at or below the bound.
+        let stale = millis(self.now().before(PROOF_STALE));
+        let tables = [
             ("messages", "seq", "until", now),
             ("wishes", "id", "until", now),
             ("notices", "seq", "kept_until", now),
             ("listings", "seq", "until", now),
-            (
-                "origins",
-                "url",
-                "checked",
-                millis(self.now().before(PROOF_STALE)),
-            ),
+            ("origins", "url", "checked", stale),
             ("backups", "name", "until", now),
             ("boxes", "name", "read_day", today - BOX_UNREAD_DAYS - 1),
-        ] {
+        ];
+
+        let mut has_more = false;
+        for (table, key, column, bound) in tables {
             let expired =
                 format!("SELECT {key} FROM {table} WHERE {column} <= ? LIMIT {SWEEP_ROWS}");
-            is_more |= self.run(
-                &format!("DELETE FROM {table} WHERE {key} IN ({expired})"),
-                [bound],
-            )? == SWEEP_ROWS;
+            let sql = format!("DELETE FROM {table} WHERE {key} IN ({expired})");
+            let removed = self.run(&sql, [bound])?;
+            has_more |= removed == SWEEP_ROWS;
         }
-        Ok(is_more)
+        Ok(has_more)
     }
 
     pub(crate) fn stock(&self) -> Answer<Stock> {
@@ -305,8 +312,8 @@ impl Ledger {
         items: impl Iterator<Item = &'a Item>,
         gone: usize,
     ) {
-        let bytes = items.map(|item| weight(item.body.as_bytes())).sum::<u64>()
-            + (gone * WEIGHT_MIN_BYTES) as u64;
+        let items_bytes: u64 = items.map(|item| weight(item.body.as_bytes())).sum();
+        let bytes = items_bytes + (gone * WEIGHT_MIN_BYTES) as u64;
         if bytes > 0 {
             self.reads.add(by, bytes, self.now());
         }
@@ -327,16 +334,17 @@ impl Ledger {
             .ok_or(Refusal::Fault(None))
     }
 
-    /// Writes positions as a cursor of this disk.
+    /// Writes positions as a cursor of this database.
     pub(super) fn cursor(&self, positions: &[i64]) -> String {
-        positions
-            .iter()
-            .fold(format!("{:x}", self.disk), |cursor, position| {
-                format!("{cursor}.{position:x}")
-            })
+        let mut cursor = format!("{:x}", self.disk);
+        for position in positions {
+            cursor = format!("{cursor}.{position:x}");
+        }
+        cursor
     }
 
-    /// Reads a cursor. `None` if it is of another disk, or ahead of this one.
+    /// Parses a cursor into its positions. `None` if it is malformed, of another database, or ahead
+    /// of this one.
     pub(super) fn positions<const N: usize>(&self, cursor: &str) -> Answer<Option<[i64; N]>> {
         let Some(rest) = cursor.strip_prefix(&format!("{:x}.", self.disk)) else {
             return Ok(None);
@@ -368,20 +376,14 @@ impl Ledger {
 
     /// A count or a sum, where no row means 0.
     pub(super) fn number(&self, sql: &str, values: impl Params) -> Answer<u64> {
-        Ok(self
-            .value::<Option<i64>>(sql, values)?
-            .flatten()
-            .unwrap_or_default()
-            .cast_unsigned())
+        let number: Option<i64> = self.value::<Option<i64>>(sql, values)?.flatten();
+        Ok(number.unwrap_or(0).cast_unsigned())
     }
 
     /// The first column of all rows.
     pub(super) fn column<T: FromSql>(&self, sql: &str, values: impl Params) -> Answer<Vec<T>> {
-        Ok(self
-            .rows::<(T,)>(sql, values)?
-            .into_iter()
-            .map(|row| row.0)
-            .collect())
+        let rows: Vec<(T,)> = self.rows(sql, values)?;
+        Ok(rows.into_iter().map(|(value,)| value).collect())
     }
 
     /// All rows, as tuples.
@@ -395,6 +397,7 @@ impl Ledger {
     }
 }
 
+/// Creates the tables, the market's key and the database's id.
 fn create(db: &Connection, url: &MarketUrl) -> rusqlite::Result<()> {
     let seed = SigningIdentity::random(&mut rng()).to_bytes();
     let disk = rng().next_u64().cast_signed();
@@ -406,6 +409,7 @@ fn create(db: &Connection, url: &MarketUrl) -> rusqlite::Result<()> {
     db.execute_batch(&format!("PRAGMA user_version = {FORMAT}; COMMIT"))
 }
 
+/// A time as the database stores it.
 pub(super) fn millis(time: Timestamp) -> i64 {
     i64::try_from(time.as_millis()).unwrap_or(i64::MAX)
 }
@@ -414,7 +418,8 @@ pub(super) fn timestamp(millis: i64) -> Timestamp {
     Timestamp::from_millis(millis.cast_unsigned())
 }
 
-/// What somebody had to register to have this host, and so what limits count.
+/// The registered domain of a host, or else the host. Limits count by it, since subdomains are
+/// free.
 pub(crate) fn registered(host: &str) -> &str {
     registered_domain(host).unwrap_or(host)
 }

@@ -24,6 +24,7 @@ pub struct Link {
     pub state: Option<LinkState>,
 }
 
+/// How the last attempt to reach a linked market ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumString, IntoStaticStr)]
 #[strum(serialize_all = "snake_case")]
 pub enum LinkState {
@@ -50,13 +51,14 @@ impl LinkState {
 }
 
 impl Ledger {
-    /// Returns false if there are too many links.
+    /// Adds a link, or resets it. Returns `false` if there are too many.
     pub(crate) fn link(&self, url: &MarketUrl) -> Answer<bool> {
-        if self.number("SELECT count(*) FROM links WHERE url != ?", [url.as_str()])?
-            >= LINKS_MAX as u64
-        {
+        let other_links =
+            self.number("SELECT count(*) FROM links WHERE url != ?", [url.as_str()])?;
+        if other_links >= LINKS_MAX as u64 {
             return Ok(false);
         }
+
         self.run(
             "INSERT INTO links VALUES (?, NULL, '') ON CONFLICT DO UPDATE SET state = NULL",
             [url.as_str()],
@@ -64,97 +66,87 @@ impl Ledger {
         Ok(true)
     }
 
+    /// Returns whether there was such a link.
     pub(crate) fn unlink(&self, url: &MarketUrl) -> Answer<bool> {
         Ok(self.run("DELETE FROM links WHERE url = ?", [url.as_str()])? > 0)
     }
 
     pub(crate) fn links(&self) -> Answer<Vec<Link>> {
-        let link = |(url, word): (String, Option<String>)| {
+        let rows: Vec<(String, Option<String>)> = self.rows("SELECT url, state FROM links", [])?;
+        let links = rows.into_iter().filter_map(|(url, state)| {
             Some(Link {
                 market: url.try_into().ok()?,
-                state: word.as_deref().and_then(LinkState::parse),
+                state: state.as_deref().and_then(LinkState::parse),
             })
-        };
-        Ok(self
-            .rows("SELECT url, state FROM links", [])?
-            .into_iter()
-            .filter_map(link)
-            .collect())
+        });
+        Ok(links.collect())
     }
 
     /// Resets every link's state, and its cursor if other boards are carried now. Returns the
     /// boards that have notices, and the last position.
     pub(crate) fn start_links(&self, carried: &Carried) -> Answer<(Vec<String>, i64)> {
+        let countries = carried.countries.iter().map(|country| country.as_str());
         let categories = carried.categories.iter().map(|category| category.as_str());
-        let carried = carried
-            .countries
-            .iter()
-            .map(|country| country.as_str())
-            .chain(categories)
-            .collect::<String>();
-        let is_other = self.run(
-            "UPDATE market SET carried = ?1 WHERE carried != ?1",
-            [carried],
-        )? > 0;
+        let filter: String = countries.chain(categories).collect();
+
+        let sql = "UPDATE market SET carried = ?1 WHERE carried != ?1";
+        let has_changed = self.run(sql, [filter])? > 0;
         self.run(
             "UPDATE links SET state = NULL, cursor = iif(?, '', cursor)",
-            [is_other],
+            [has_changed],
         )?;
-        Ok((
-            self.column("SELECT DISTINCT board FROM notices", [])?,
-            self.last_seq()?,
-        ))
+
+        let boards = self.column("SELECT DISTINCT board FROM notices", [])?;
+        Ok((boards, self.last_seq()?))
     }
 
-    /// All links, and those that need a new task.
+    /// Returns all links, and those that need a new task, which it marks as being tried.
     pub(crate) fn follow_links(&self) -> Answer<(Vec<MarketUrl>, Vec<MarketUrl>)> {
-        let urls = |sql| -> Answer<Vec<MarketUrl>> {
-            Ok(self
-                .column::<String>(sql, [])?
+        let query_urls = |sql| -> Answer<Vec<MarketUrl>> {
+            let urls: Vec<String> = self.column(sql, [])?;
+            Ok(urls
                 .into_iter()
                 .filter_map(|url| url.try_into().ok())
                 .collect())
         };
-        Ok((
-            urls("SELECT url FROM links")?,
-            urls("UPDATE links SET state = 'trying' WHERE state IS NULL RETURNING url")?,
-        ))
+
+        let all = query_urls("SELECT url FROM links")?;
+        let added =
+            query_urls("UPDATE links SET state = 'trying' WHERE state IS NULL RETURNING url")?;
+        Ok((all, added))
     }
 
     pub(crate) fn note_link(&self, url: &MarketUrl, state: LinkState) -> Answer<()> {
-        self.run(
-            "UPDATE links SET state = ? WHERE url = ? AND state IS NOT NULL",
-            [state.as_str(), url.as_str()],
-        )
-        .map(drop)
+        let sql = "UPDATE links SET state = ? WHERE url = ? AND state IS NOT NULL";
+        self.run(sql, [state.as_str(), url.as_str()])?;
+        Ok(())
     }
 
+    /// How far a linked market has been read. It is empty at the start.
     pub(crate) fn link_cursor(&self, url: &MarketUrl) -> Answer<String> {
         Ok(self
             .value("SELECT cursor FROM links WHERE url = ?", [url.as_str()])?
             .unwrap_or_default())
     }
 
-    /// Moves a link's cursor past a page, and opens a gap before it for each origin that was put
-    /// off.
+    /// Moves a link's cursor past a page, and opens a gap before it for each origin that was
+    /// deferred.
     pub(crate) fn advance(
         &self,
         via: &MarketUrl,
         after: &str,
         next: &str,
-        put_off: &[MarketUrl],
+        deferred_origins: &[MarketUrl],
     ) -> Answer<()> {
         let via = via.as_str();
         let due = millis(self.now().after(GAP_PAUSE.0));
-        if self.run(
-            "UPDATE links SET cursor = ? WHERE url = ? AND cursor = ?",
-            [next, via, after],
-        )? == 0
-        {
+        let sql = "UPDATE links SET cursor = ? WHERE url = ? AND cursor = ?";
+        if self.run(sql, [next, via, after])? == 0 {
+            // The operator has reset or removed the link meanwhile.
             return Ok(());
         }
 
-        for origin in put_off {
+        for origin in deferred_origins {
             if self.number("SELECT count(*) FROM gaps WHERE via = ?", [via])? < ORIGINS_A_LINK {
                 self.run(
                     "INSERT OR IGNORE INTO gaps VALUES (?, ?, ?, 0, ?)",
@@ -167,72 +159,67 @@ impl Ledger {
 
     /// An origin that is to be read again at this link, and from where.
     pub(crate) fn gap_due(&self, via: &MarketUrl) -> Answer<Option<(MarketUrl, String)>> {
-        let due = "SELECT origin, cursor FROM gaps WHERE via = ? AND due <= ? ORDER BY due LIMIT 1";
-        let due: Option<(String, String)> = self
-            .rows(due, params![via.as_str(), millis(self.now())])?
-            .pop();
-        Ok(due.and_then(|(origin, cursor)| Some((origin.try_into().ok()?, cursor))))
+        let sql = "SELECT origin, cursor FROM gaps WHERE via = ? AND due <= ? ORDER BY due LIMIT 1";
+        let values = params![via.as_str(), millis(self.now())];
+        let Some((origin, cursor)) = self.rows::<(String, String)>(sql, values)?.pop() else {
+            return Ok(None);
+        };
+        Ok(MarketUrl::try_from(origin)
+            .ok()
+            .map(|origin| (origin, cursor)))
     }
 
-    /// Closes a gap, or keeps what is left of it for later.
+    /// Closes a gap. If a part remains, it is read again from that cursor after a longer pause.
     pub(crate) fn note_gap(
         &self,
         via: &MarketUrl,
         origin: &MarketUrl,
-        left: Option<String>,
+        remaining: Option<String>,
     ) -> Answer<()> {
         let via = via.as_str();
         let origin = origin.as_str();
-        let Some(cursor) = left else {
-            return self
-                .run(
-                    "DELETE FROM gaps WHERE via = ? AND origin = ?",
-                    [via, origin],
-                )
-                .map(drop);
+        let Some(cursor) = remaining else {
+            self.run(
+                "DELETE FROM gaps WHERE via = ? AND origin = ?",
+                [via, origin],
+            )?;
+            return Ok(());
         };
 
-        let tries = self
-            .number(
-                "SELECT tries FROM gaps WHERE via = ? AND origin = ?",
-                [via, origin],
-            )?
-            .min(20) as u32
-            + 1;
-        let due = millis(
-            self.now()
-                .after((GAP_PAUSE.0 * 2_u32.pow(tries)).min(GAP_PAUSE.1)),
-        );
-        let later = "UPDATE gaps SET cursor = ?, tries = ?, due = ? WHERE via = ? AND origin = ?";
-        self.run(later, params![cursor, tries, due, via, origin])
-            .map(drop)
+        let sql = "SELECT tries FROM gaps WHERE via = ? AND origin = ?";
+        let tries = self.number(sql, [via, origin])?.min(20) as u32 + 1;
+        let (first_pause, longest_pause) = GAP_PAUSE;
+        let pause = (first_pause * 2_u32.pow(tries)).min(longest_pause);
+        let due = millis(self.now().after(pause));
+
+        let sql = "UPDATE gaps SET cursor = ?, tries = ?, due = ? WHERE via = ? AND origin = ?";
+        self.run(sql, params![cursor, tries, due, via, origin])?;
+        Ok(())
     }
 
     /// The notices after a cursor that a linked market wants. It gets none of its own back.
     pub(crate) fn page(
         &self,
         after: &str,
-        of: Option<&MarketUrl>,
-        wanted: &Carried,
+        origin: Option<&MarketUrl>,
+        filter: &Carried,
         asker: &MarketUrl,
     ) -> Answer<NoticePage> {
         let [mut seq] = self.positions(after)?.unwrap_or([0]);
-        let condition = if of.is_some() {
+        let condition = if origin.is_some() {
             "origin = ?1"
         } else {
             "?1 IS NULL"
         };
-        let rows = format!(
+        let sql = format!(
             "SELECT seq, board, origin != ?2 AND signed IS NOT NULL FROM notices
             WHERE {condition} AND seq > ?3 ORDER BY seq LIMIT {ROWS_A_PAGE}"
         );
-        let rows: Vec<(i64, String, bool)> = self.rows(
-            &rows,
-            params![of.map(MarketUrl::as_str), asker.as_str(), seq],
-        )?;
+        let values = params![origin.map(MarketUrl::as_str), asker.as_str(), seq];
+        let rows: Vec<(i64, String, bool)> = self.rows(&sql, values)?;
+
         let mut notices = Vec::new();
         let mut more = rows.len() == ROWS_A_PAGE;
-
         for (position, board, is_shared) in rows {
             if notices.len() == NOTICES_A_PAGE {
                 more = true;
@@ -240,11 +227,10 @@ impl Ledger {
             }
 
             seq = position;
-            if is_shared && Board::parse(&board).is_some_and(|board| wanted.has(&board)) {
-                notices.extend(
-                    self.value::<Vec<u8>>("SELECT signed FROM notices WHERE seq = ?", [seq])?
-                        .map(Into::into),
-                );
+            if is_shared && Board::parse(&board).is_some_and(|board| filter.has(&board)) {
+                let signed: Option<Vec<u8>> =
+                    self.value("SELECT signed FROM notices WHERE seq = ?", [seq])?;
+                notices.extend(signed.map(Into::into));
             }
         }
 
@@ -259,9 +245,11 @@ impl Ledger {
     /// The positions and boards of the notices after a position, with the bytes of those that are
     /// our own.
     pub(crate) fn stored_after(&self, seq: i64) -> Answer<Vec<Stored>> {
-        let rows = "SELECT seq, board, iif(origin = ?, signed, NULL) FROM notices WHERE seq > ? ORDER BY seq LIMIT ?";
-        self.rows(rows, params![self.url.as_str(), seq, ROWS_A_PAGE as i64])
+        let sql = "SELECT seq, board, iif(origin = ?, signed, NULL) FROM notices \
+            WHERE seq > ? ORDER BY seq LIMIT ?";
+        self.rows(sql, params![self.url.as_str(), seq, ROWS_A_PAGE as i64])
     }
 }
 
+/// A notice's position, its board, and its bytes if it is our own.
 type Stored = (i64, String, Option<Vec<u8>>);

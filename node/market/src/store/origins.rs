@@ -19,51 +19,44 @@ pub(crate) struct Origin {
 }
 
 impl Ledger {
-    /// Refuses a banned one.
+    /// Loads what is known of a market, and refuses a banned one.
     pub(crate) fn origin(&self, url: &MarketUrl) -> Answer<Origin> {
         self.check_not_banned(url.as_str())?;
-        let known = self
-            .rows::<(Vec<u8>, i64)>(
-                "SELECT key, checked FROM origins WHERE url = ?",
-                [url.as_str()],
-            )?
-            .pop();
-        let is_fresh = known
-            .as_ref()
-            .is_some_and(|known| self.now().since(timestamp(known.1)) < PROOF_FRESH);
+
+        let sql = "SELECT key, checked FROM origins WHERE url = ?";
+        let row: Option<(Vec<u8>, i64)> = self.rows(sql, [url.as_str()])?.pop();
+        let (key, checked_at) = row.unzip();
+        let is_fresh = checked_at.is_some_and(|at| self.now().since(timestamp(at)) < PROOF_FRESH);
         Ok(Origin {
-            key: known.map(|known| known.0),
+            key,
             is_fresh,
             is_linked: self.is_linked(url)?,
         })
     }
 
-    /// Notes a market's key. Each origin gets a share of the size, so one link and one domain may
+    /// Stores a market's key. Each origin gets a share of the size, so one link and one domain may
     /// bring only a few.
     pub(crate) fn note_origin(&self, url: &MarketUrl, via: &MarketUrl, key: &[u8]) -> Answer<()> {
         let now = millis(self.now());
         let domain = registered(url.host());
-        if self.run(
-            "UPDATE origins SET key = ?, checked = ? WHERE url = ?",
-            params![key, now, url.as_str()],
-        )? > 0
-        {
+        let sql = "UPDATE origins SET key = ?, checked = ? WHERE url = ?";
+        let is_known = self.run(sql, params![key, now, url.as_str()])? > 0;
+        if is_known {
             return Ok(());
         }
 
-        let has_room = self.number("SELECT count(*) FROM origins WHERE via = ?", [via.as_str()])?
-            < ORIGINS_A_LINK
-            && self.number(
-                "SELECT count(*) FROM origins WHERE registered = ?",
-                [domain],
-            )? < ORIGINS_A_DOMAIN;
-        if !has_room && !self.is_linked(url)? {
+        let link_origins =
+            self.number("SELECT count(*) FROM origins WHERE via = ?", [via.as_str()])?;
+        let sql = "SELECT count(*) FROM origins WHERE registered = ?";
+        let has_capacity =
+            link_origins < ORIGINS_A_LINK && self.number(sql, [domain])? < ORIGINS_A_DOMAIN;
+        if !has_capacity && !self.is_linked(url)? {
             return Err(Refusal::Limit("origins"));
         }
 
         let row = params![url.as_str(), domain, via.as_str(), key, now];
-        self.run("INSERT INTO origins VALUES (?, ?, ?, ?, ?)", row)
-            .map(drop)
+        self.run("INSERT INTO origins VALUES (?, ?, ?, ?, ?)", row)?;
+        Ok(())
     }
 
     fn is_linked(&self, url: &MarketUrl) -> Answer<bool> {

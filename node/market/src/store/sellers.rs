@@ -17,9 +17,10 @@ const ASK_AGAIN: Duration = Duration::from_secs(3_600);
 const OF_SELLER: &str = "registered = ? AND domain = ? AND key = ?";
 
 impl Ledger {
+    /// Refuses a seller whose domain is not known to name its key.
     pub(super) fn check_proven(&self, claim: &Claim) -> Answer<()> {
-        let known = "SELECT count(*) FROM sellers WHERE domain = ? AND key = ?";
-        let is_proven = self.number(known, params![claim.domain, claim.key])? > 0;
+        let sql = "SELECT count(*) FROM sellers WHERE domain = ? AND key = ?";
+        let is_proven = self.number(sql, params![claim.domain, claim.key])? > 0;
         if is_proven {
             Ok(())
         } else {
@@ -27,7 +28,7 @@ impl Ledger {
         }
     }
 
-    /// Notes what a domain's file said. A seller that it denies, or whose site stays silent, loses
+    /// Stores what a domain's file said. A seller that it denies, or whose site stays silent, loses
     /// its offers.
     pub(crate) fn note_proof(&self, claim: &Claim, found: Found) -> Answer<()> {
         let now = self.now();
@@ -38,22 +39,19 @@ impl Ledger {
                 millis(now),
                 millis(now.after(PROOF_FRESH))
             ];
-            return self
-                .run("INSERT OR REPLACE INTO sellers VALUES (?, ?, ?, ?)", row)
-                .map(drop);
+            self.run("INSERT OR REPLACE INTO sellers VALUES (?, ?, ?, ?)", row)?;
+            return Ok(());
         }
 
-        let stale = if found == Found::NotNamed {
+        // A denial ends any proof, and silence only a stale one.
+        let proven_before = if found == Found::NotNamed {
             i64::MAX
         } else {
             millis(now.before(PROOF_STALE))
         };
-        let lost = params![claim.domain, claim.key, stale];
-        if self.run(
-            "DELETE FROM sellers WHERE domain = ? AND key = ? AND proven <= ?",
-            lost,
-        )? > 0
-        {
+        let sql = "DELETE FROM sellers WHERE domain = ? AND key = ? AND proven <= ?";
+        let is_removed = self.run(sql, params![claim.domain, claim.key, proven_before])? > 0;
+        if is_removed {
             self.remove(
                 OF_SELLER,
                 params![registered(&claim.domain), claim.domain, claim.key],
@@ -64,28 +62,22 @@ impl Ledger {
 
     /// Some sellers that must be checked again. One without offers is forgotten instead, until it
     /// posts again.
-    pub(crate) fn sellers_due(&self, most: i64) -> Answer<Vec<Claim>> {
+    pub(crate) fn sellers_due(&self, limit: i64) -> Answer<Vec<Claim>> {
         let now = self.now();
+        let sql = "SELECT domain, key FROM sellers WHERE due <= ? ORDER BY due LIMIT ?";
+        let due: Vec<(String, [u8; 32])> = self.rows(sql, [millis(now), limit])?;
+
+        let is_open = "rank % 2 = 0 AND signed IS NOT NULL AND until > ?";
+        let count_offers = format!("SELECT count(*) FROM notices WHERE {is_open} AND {OF_SELLER}");
         let mut claims = Vec::new();
-        let due = "SELECT domain, key FROM sellers WHERE due <= ? ORDER BY due LIMIT ?";
-        for (domain, key) in self.rows::<(String, [u8; 32])>(due, [millis(now), most])? {
-            let open = "rank % 2 = 0 AND signed IS NOT NULL AND until > ?";
-            let offers = format!("SELECT count(*) FROM notices WHERE {open} AND {OF_SELLER}");
-            if self.number(
-                &offers,
-                params![millis(now), registered(&domain), domain, key],
-            )? == 0
-            {
-                self.run(
-                    "DELETE FROM sellers WHERE domain = ? AND key = ?",
-                    params![domain, key],
-                )?;
+        for (domain, key) in due {
+            let seller = params![millis(now), registered(&domain), domain, key];
+            if self.number(&count_offers, seller)? == 0 {
+                let sql = "DELETE FROM sellers WHERE domain = ? AND key = ?";
+                self.run(sql, params![domain, key])?;
             } else {
-                let later = params![millis(now.after(ASK_AGAIN)), domain, key];
-                self.run(
-                    "UPDATE sellers SET due = ? WHERE domain = ? AND key = ?",
-                    later,
-                )?;
+                let sql = "UPDATE sellers SET due = ? WHERE domain = ? AND key = ?";
+                self.run(sql, params![millis(now.after(ASK_AGAIN)), domain, key])?;
                 claims.push(Claim { domain, key });
             }
         }

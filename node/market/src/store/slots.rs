@@ -15,7 +15,7 @@ use allod_protocol::model::market::BoxName;
 use rusqlite::params;
 
 use super::{
-    boxes::KEPT,
+    boxes::MessageKind,
     ledger::{Ledger, millis},
 };
 use crate::{
@@ -34,12 +34,14 @@ pub(super) struct Slots {
 }
 
 impl Slots {
+    /// Records how far a box's owner has read, if the box is tracked.
     pub(super) fn note_read(&mut self, name: BoxName, seq: i64) {
         self.read_through
             .entry(name)
             .and_modify(|through| *through = seq);
     }
 
+    /// Starts to track how far a box is read.
     fn follow(&mut self, name: BoxName) {
         if self.read_through.len() >= KEYS_MAX {
             self.read_through.clear();
@@ -47,6 +49,7 @@ impl Slots {
         self.read_through.entry(name).or_default();
     }
 
+    /// A keyed hash that groups a sender's messages in one box, without storing its address.
     fn tag(&self, name: BoxName, from: Address) -> i64 {
         self.tags.hash_one((name, from.site())).cast_signed()
     }
@@ -55,19 +58,26 @@ impl Slots {
 impl Ledger {
     /// Finds a slot for a new small kept message, if need be by removing another.
     pub(super) fn make_slot(&mut self, name: BoxName, from: Address) -> Answer<()> {
-        let counts = "SELECT count(*), count(*) FILTER (WHERE weight <= ?) FROM messages
+        let sql = "SELECT count(*), count(*) FILTER (WHERE weight <= ?) FROM messages
             WHERE box = ? AND kind = ? AND until > ?";
-        let values = params![KEPT_GRACE_BYTES as i64, name.0, KEPT, millis(self.now())];
-        let (all, small): (i64, i64) = self.rows(counts, values)?.pop().unwrap_or_default();
-        if all.cast_unsigned() >= SENDER_SAFE_SLOTS {
+        let values = params![
+            KEPT_GRACE_BYTES as i64,
+            name.0,
+            MessageKind::Kept.to_sql(),
+            millis(self.now())
+        ];
+        let (total, small): (i64, i64) = self.rows(sql, values)?.pop().unwrap_or_default();
+        if total.cast_unsigned() >= SENDER_SAFE_SLOTS {
             self.slots.follow(name);
         }
 
-        let mut room = SLOTS_A_BOX.allows(all.cast_unsigned() + 1);
-        if room.is_ok() && small.cast_unsigned() >= RESERVED_SLOTS {
-            room = self.check_room();
+        let mut capacity = SLOTS_A_BOX.allows(total.cast_unsigned() + 1);
+        if capacity.is_ok() && small.cast_unsigned() >= RESERVED_SLOTS {
+            capacity = self.check_room();
         }
-        let Err(refusal) = room else { return Ok(()) };
+        let Err(refusal) = capacity else {
+            return Ok(());
+        };
 
         // In a full market a small message must give way, or the number of small ones would grow
         // beyond the reserve.
@@ -77,52 +87,53 @@ impl Ledger {
             i64::MAX
         };
         let seq = self.evictable(name, from, weight_max)?.ok_or(refusal)?;
-        self.run("DELETE FROM messages WHERE seq = ?", [seq])
-            .map(drop)
+        self.run("DELETE FROM messages WHERE seq = ?", [seq])?;
+        Ok(())
     }
 
     /// Notes where the kept message at this position came from.
     pub(super) fn note_sender(&self, name: BoxName, seq: i64, from: Address) -> Answer<()> {
-        self.run(
-            "INSERT INTO senders VALUES (?, ?)",
-            [seq, self.slots.tag(name, from)],
-        )
-        .map(drop)
+        let tag = self.slots.tag(name, from);
+        self.run("INSERT INTO senders VALUES (?, ?)", [seq, tag])?;
+        Ok(())
     }
 
     /// The position of the kept message that gives way to one from this address.
     fn evictable(&self, name: BoxName, from: Address, weight_max: i64) -> Answer<Option<i64>> {
-        let kept = "SELECT seq, tag FROM messages LEFT JOIN senders USING (seq)
+        let sql = "SELECT seq, tag FROM messages LEFT JOIN senders USING (seq)
             WHERE box = ? AND kind = ? AND until > ? AND weight <= ? ORDER BY seq";
-        let kept: Vec<(i64, Option<i64>)> =
-            self.rows(kept, params![name.0, KEPT, millis(self.now()), weight_max])?;
-        let read_through = self
-            .slots
-            .read_through
-            .get(&name)
-            .copied()
-            .unwrap_or_default();
-        if let Some((oldest, _)) = kept.first()
+        let values = params![
+            name.0,
+            MessageKind::Kept.to_sql(),
+            millis(self.now()),
+            weight_max
+        ];
+        let messages: Vec<(i64, Option<i64>)> = self.rows(sql, values)?;
+
+        // A message that the owner has read goes first.
+        let read_through = self.slots.read_through.get(&name).copied().unwrap_or(0);
+        if let Some((oldest, _)) = messages.first()
             && *oldest <= read_through
         {
             return Ok(Some(*oldest));
         }
 
+        // Otherwise the sender with the most slots loses its oldest, if it has clearly more than
+        // the new one.
         let mut by_sender = HashMap::<i64, Vec<i64>>::new();
-        for (seq, tag) in kept {
+        for (seq, tag) in messages {
             if let Some(tag) = tag {
                 by_sender.entry(tag).or_default().push(seq);
             }
         }
-        let own = by_sender
-            .get(&self.slots.tag(name, from))
-            .map_or(0, Vec::len) as u64;
-        let Some(most) = by_sender.values().max_by_key(|held| held.len()) else {
+        let own_tag = self.slots.tag(name, from);
+        let own_count = by_sender.get(&own_tag).map_or(0, Vec::len) as u64;
+        let Some(largest) = by_sender.values().max_by_key(|seqs| seqs.len()) else {
             return Ok(None);
         };
-        if most.len() as u64 <= SENDER_SAFE_SLOTS.max(own + 1) {
+        if largest.len() as u64 <= SENDER_SAFE_SLOTS.max(own_count + 1) {
             return Ok(None);
         }
-        Ok(most.first().copied())
+        Ok(largest.first().copied())
     }
 }

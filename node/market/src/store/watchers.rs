@@ -21,12 +21,14 @@ pub(crate) struct Watch {
 }
 
 impl Watchers {
+    /// Registers a read that waits for any of these boxes.
     pub(crate) fn watch(&self, names: Vec<BoxName>) -> Watch {
         let woken = Arc::<Notify>::default();
-        let mut all = locked(&self.0);
-        names
-            .iter()
-            .for_each(|name| all.entry(*name).or_default().push(Arc::clone(&woken)));
+        let mut by_box = locked(&self.0);
+        for name in &names {
+            by_box.entry(*name).or_default().push(Arc::clone(&woken));
+        }
+
         Watch {
             watchers: self.clone(),
             names,
@@ -34,27 +36,26 @@ impl Watchers {
         }
     }
 
-    /// This may come before the commit, since the reads that it causes run on the same thread
-    /// afterwards.
+    /// Wakes the reads that wait for a box. This may come before the commit, since those reads run
+    /// on the same thread afterwards.
     pub(super) fn wake(&self, name: BoxName) {
-        locked(&self.0)
-            .get(&name)
-            .into_iter()
-            .flatten()
-            .for_each(|woken| woken.notify_one());
+        let by_box = locked(&self.0);
+        for woken in by_box.get(&name).into_iter().flatten() {
+            woken.notify_one();
+        }
     }
 }
 
 impl Drop for Watch {
     fn drop(&mut self) {
-        let mut all = locked(&self.watchers.0);
+        let mut by_box = locked(&self.watchers.0);
         for name in &self.names {
-            let Some(waiting) = all.get_mut(name) else {
+            let Some(waiting) = by_box.get_mut(name) else {
                 continue;
             };
             waiting.retain(|other| !Arc::ptr_eq(other, &self.woken));
             if waiting.is_empty() {
-                all.remove(name);
+                by_box.remove(name);
             }
         }
     }

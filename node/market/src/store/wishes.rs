@@ -40,20 +40,15 @@ impl Ledger {
         owned: BoxName,
         from: Address,
     ) -> Answer<()> {
-        if !wish
-            .inbox
-            .boxes
-            .iter()
-            .any(|address| address.market == self.url && address.name == owned)
-        {
+        let mut boxes = wish.inbox.boxes.iter();
+        if !boxes.any(|address| address.market == self.url && address.name == owned) {
             return Err(Refusal::Forbidden);
         }
-
         self.check_not_banned(&IntentId::from(entry.id).long())?;
-        match self
-            .value::<String>("SELECT state FROM wishes WHERE id = ?", [entry.id])?
-            .as_deref()
-        {
+
+        let state: Option<String> =
+            self.value("SELECT state FROM wishes WHERE id = ?", [entry.id])?;
+        match state.as_deref() {
             Some("waiting" | "released") => return Ok(()),
             Some(_) => return Err(Refusal::Over),
             None => self.check_box(owned)?,
@@ -68,6 +63,7 @@ impl Ledger {
         self.daily
             .bytes
             .charge(from, body.len() as u64, self.now())?;
+
         let row = params![
             entry.id,
             owned.0,
@@ -75,17 +71,19 @@ impl Ledger {
             millis(entry.until),
             body
         ];
-        self.run("INSERT INTO wishes VALUES (?, ?, ?, ?, 'waiting', ?)", row)
-            .map(drop)
+        self.run("INSERT INTO wishes VALUES (?, ?, ?, ?, 'waiting', ?)", row)?;
+        Ok(())
     }
 
     /// Puts the new wishes and closings on their boards, in a random order.
     pub(crate) fn release(&mut self) -> Answer<()> {
         self.run("DELETE FROM boxes WHERE read_day = ?", [CLOSING])?;
-        let due = "SELECT id, board, until FROM wishes WHERE state IN ('waiting', 'closing')";
-        let mut due: Vec<([u8; 16], String, i64)> = self.rows(due, [])?;
+
+        let sql = "SELECT id, board, until FROM wishes WHERE state IN ('waiting', 'closing')";
+        let mut due: Vec<([u8; 16], String, i64)> = self.rows(sql, [])?;
         let mut rng = rng();
         due.sort_by_cached_key(|_| rng.next_u64());
+
         for (id, board, until) in due {
             let body: Option<Vec<u8>> = self
                 .value("SELECT body FROM wishes WHERE id = ?", [id])?
@@ -95,17 +93,15 @@ impl Ledger {
                 "UPDATE wishes SET state = ?, body = NULL WHERE id = ?",
                 params![state, id],
             )?;
-            let notice = self.sign(
-                board,
-                body.map_or(
-                    Content::Closing {
-                        wish: id,
-                        until: timestamp(until),
-                    },
-                    Content::Post,
-                ),
-            );
 
+            let content = match body {
+                Some(body) => Content::Post(body),
+                None => Content::Closing {
+                    wish: id,
+                    until: timestamp(until),
+                },
+            };
+            let notice = self.sign(board, content);
             match self.attempt(|ledger| ledger.take(&notice, &notice.statement.entry()?, None)) {
                 Ok(_) | Err(Refusal::Over | Refusal::Banned | Refusal::Malformed(_)) => {}
                 Err(fault) => return Err(fault),
@@ -122,18 +118,21 @@ impl Ledger {
         self.run(&format!("{CLOSE} id = ?"), [id]).map(drop)
     }
 
-    /// The end of the wish that has this box and this hash, unless a round has told of its closing.
+    /// When the wish with this box and this hash expires. It is refused once a round has published
+    /// its closing.
     pub(super) fn open_until(&self, name: BoxName, hash: &[u8; 32]) -> Answer<Timestamp> {
-        let wish = "SELECT until, state != 'closed' FROM wishes WHERE id = ? AND box = ?";
-        match self
-            .rows::<(i64, bool)>(wish, params![&hash[..16], name.0])?
-            .pop()
-        {
-            Some((until, true)) if timestamp(until) > self.now() => Ok(timestamp(until)),
-            Some(_) => Err(Refusal::Over),
-            None => self
-                .check_box(name)
-                .and(Err(Refusal::Malformed("This box is not that wish's."))),
+        let sql = "SELECT until, state != 'closed' FROM wishes WHERE id = ? AND box = ?";
+        let row: Option<(i64, bool)> = self.rows(sql, params![&hash[..16], name.0])?.pop();
+        let Some((until, is_open)) = row else {
+            self.check_box(name)?;
+            return Err(Refusal::Malformed("This box is not that wish's."));
+        };
+
+        let until = timestamp(until);
+        if is_open && until > self.now() {
+            Ok(until)
+        } else {
+            Err(Refusal::Over)
         }
     }
 }

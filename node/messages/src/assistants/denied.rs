@@ -32,8 +32,8 @@ pub const BAD_ARGUMENTS: Denied = Denied(
 pub const BAD_FIELDS: Denied = Denied(
     Code::Usage,
     "Name 1 to 20 fields, each by its exact path. There are no wildcards.",
-    "Write kind/id/field, such as contact/me/city. For payments, ask for summary/payments/regular, \
-    summary/payments/months or summary/payments/month_YYYY_MM.",
+    "Write kind/id/field, such as contact/me/city. For payments, ask for \
+    summary/payments/regular, summary/payments/months or summary/payments/month_YYYY_MM.",
 );
 pub const TOO_MANY: Denied = Denied(
     Code::Conflict,
@@ -43,7 +43,8 @@ pub const TOO_MANY: Denied = Denied(
 
 impl Denied {
     pub fn json(self) -> Value {
-        json!({ "code": self.0.as_str(), "message": self.1, "try": self.2 })
+        let Self(code, message, advice) = self;
+        json!({ "code": code.as_str(), "message": message, "try": advice })
     }
 }
 

@@ -9,24 +9,24 @@ use crate::for_shell;
 /// Returns four setup snippets: the settings for Claude Desktop, Cursor and LM Studio, the settings
 /// for VS Code, the command for Claude Code, and the command for Codex.
 pub fn snippets(agent: &AgentJson) -> [String; 4] {
-    let file = |top: &str, kind: &str| {
+    let settings_file = |top_key: &str, type_line: &str| {
         let server = format!(
-            "{kind}\"command\": {},\n      \"args\": {}",
+            "{type_line}\"command\": {},\n      \"args\": {}",
             Value::from(&*agent.command),
             Value::from(&*agent.args)
         );
-        format!("{{\n  \"{top}\": {{\n    \"allod\": {{\n      {server}\n    }}\n  }}\n}}")
+        format!("{{\n  \"{top_key}\": {{\n    \"allod\": {{\n      {server}\n    }}\n  }}\n}}")
     };
 
-    let words = std::iter::once(&agent.command)
+    let arguments = std::iter::once(&agent.command)
         .chain(&agent.args)
         .map(|word| for_shell(word))
         .join(" ");
-    let typed = |program: &str| format!("{program} mcp add allod -- {words}");
+    let add_command = |program: &str| format!("{program} mcp add allod -- {arguments}");
     [
-        file("mcpServers", ""),
-        file("servers", "\"type\": \"stdio\",\n      "),
-        typed("claude"),
-        typed("codex"),
+        settings_file("mcpServers", ""),
+        settings_file("servers", "\"type\": \"stdio\",\n      "),
+        add_command("claude"),
+        add_command("codex"),
     ]
 }

@@ -6,6 +6,7 @@ use crate::plain;
 
 /// Fields in one ask or read: as many as a person still checks one by one.
 pub const FIELDS_MAX: usize = 20;
+/// The longest reason that an assistant may give for an ask.
 pub const REASON_MAX_CHARS: usize = 200;
 /// The limit for one value, about a page of text.
 pub const VALUE_MAX_CHARS: usize = 2_000;
@@ -20,12 +21,11 @@ pub fn visible(text: &str) -> String {
 /// Formats a value as an assistant receives it. The person previews the same text.
 pub fn handed(value: &Value) -> String {
     let text = visible(&allod_api::value_text(value));
-    match text.char_indices().nth(VALUE_MAX_CHARS) {
-        Some(_) => text
-            .chars()
-            .take(VALUE_MAX_CHARS - 1)
-            .chain(['…'])
-            .collect(),
-        None => text,
+    if text.chars().count() <= VALUE_MAX_CHARS {
+        return text;
     }
+    text.chars()
+        .take(VALUE_MAX_CHARS - 1)
+        .chain(['…'])
+        .collect()
 }

@@ -3,7 +3,7 @@
 use std::{cmp::Reverse, collections::BTreeMap};
 
 use allod_api::{CancelledJson, ContractJson, IN_BED, MeterJson, PaymentsTotalJson, SumJson, Url};
-use allod_core::finance::{days_between, row};
+use allod_finance::{days_between, row};
 use allod_formats::import::health::KIND;
 use itertools::Itertools;
 use jiff::{Span, civil::Date};
@@ -14,6 +14,7 @@ use crate::{Messages, locale::Locale, plain};
 /// Larger figures are left out, so that no sum can overflow.
 const FIGURE_MAX: u32 = 1_000_000;
 
+/// Parses a decimal of an answer. Anything else counts as zero.
 pub fn number(text: &str) -> Decimal {
     text.parse().unwrap_or_default()
 }
@@ -25,6 +26,7 @@ pub fn plausible(text: &str) -> Option<Decimal> {
         .filter(|value| (Decimal::ZERO..FIGURE_MAX.into()).contains(value))
 }
 
+/// Parses a date of an answer. Anything else gives the default date.
 pub fn day(text: &str) -> Date {
     text.parse().unwrap_or_default()
 }
@@ -35,9 +37,9 @@ pub fn months_before(day: Date, months: i64) -> Date {
 
 /// Scales `part` so that `whole` equals `steps`.
 pub fn share(part: Decimal, whole: Decimal, steps: usize) -> usize {
-    (part * Decimal::from(steps))
-        .checked_div(whole)
-        .and_then(|share| share.round().to_usize())
+    let scaled = (part * Decimal::from(steps)).checked_div(whole);
+    scaled
+        .and_then(|scaled| scaled.round().to_usize())
         .unwrap_or(0)
 }
 
@@ -49,22 +51,20 @@ pub fn measure(locale: &Locale, amount: Decimal, unit: &str) -> String {
         return format!("{}\u{a0}h\u{a0}{:02}\u{a0}min", minutes / 60, minutes % 60);
     }
 
-    let rounded = amount.round_dp_with_strategy(
-        (amount.abs() < Decimal::ONE_HUNDRED).into(),
-        MidpointAwayFromZero,
-    );
+    let decimals = if amount.abs() < Decimal::ONE_HUNDRED {
+        1
+    } else {
+        0
+    };
+    let rounded = amount.round_dp_with_strategy(decimals, MidpointAwayFromZero);
     let unit = if unit == "steps" {
         locale.text("insights-unit-steps")
     } else {
         plain(unit)
     };
 
-    format!(
-        "{}\u{a0}{unit}",
-        locale.amount(&rounded.normalize().to_string())
-    )
-    .trim_end()
-    .to_owned()
+    let digits = locale.amount(&rounded.normalize().to_string());
+    format!("{digits}\u{a0}{unit}").trim_end().to_owned()
 }
 
 /// Joins the two texts that a bank gives a payment.
@@ -125,6 +125,7 @@ impl<'s> Series<'s> {
             .collect()
     }
 
+    /// The number of payments or days in all periods.
     pub fn count(&self) -> u64 {
         self.sums.iter().map(|sum| sum.count).sum()
     }
@@ -183,16 +184,14 @@ pub fn payments_url(contract: &ContractJson) -> Url {
 /// What tells a contract from the payee's others: its name, or else its price. An only contract
 /// needs neither.
 pub fn own_name(locale: &Locale, contract: &ContractJson) -> Option<String> {
-    let by_price = || {
-        msg!(
-            "contracts-by-price",
-            amount = locale.money(number(&contract.value), &contract.unit)
-        )
-    };
-    contract
-        .name
-        .clone()
-        .or_else(|| contract.label.is_some().then(|| locale.text(by_price())))
+    if contract.name.is_some() {
+        return contract.name.clone();
+    }
+
+    // Only a contract that has siblings has a label.
+    contract.label.as_ref()?;
+    let amount = locale.money(number(&contract.value), &contract.unit);
+    Some(locale.text(msg!("contracts-by-price", amount)))
 }
 
 /// The payee's name with the contract's own, such as `Macif (Car)`.
@@ -222,6 +221,7 @@ pub fn renews_within(locale: &Locale, contract: &ContractJson, days: i64) -> boo
         && (0..=days).contains(&days_between(locale.day_ahead(0), day(&contract.to)))
 }
 
+/// Whether a running contract's price went up in the last `days`.
 pub fn rose_within(locale: &Locale, contract: &ContractJson, days: i64) -> bool {
     contract.is_running()
         && contract
@@ -269,7 +269,7 @@ pub fn rise(locale: &Locale, contract: &ContractJson) -> Option<String> {
     )))
 }
 
-/// Says that a payment followed, if one did.
+/// Says that a payment followed a cancellation, if one did.
 pub fn warning(locale: &Locale, cancelled: &CancelledJson) -> Option<String> {
     let debit = cancelled.debit.as_ref()?;
     let id = if cancelled.last_day.is_some() {

@@ -12,7 +12,7 @@ use crate::locale::Locale;
 
 /// The most expensive contracts that are named.
 pub const NAMED: usize = 8;
-/// A higher price is told for this many days.
+/// A higher price is mentioned for this many days.
 pub const RISE_DAYS: i64 = 365;
 
 /// The contracts of some payments. There is at least one.
@@ -23,6 +23,7 @@ pub struct Found<'c> {
 }
 
 impl<'c> Found<'c> {
+    /// Summarises the contracts that still run. Returns `None` if there are none.
     pub fn of(locale: &'c Locale, contracts: &'c [ContractJson]) -> Option<Self> {
         let mut contracts: Vec<_> = contracts
             .iter()
@@ -36,18 +37,20 @@ impl<'c> Found<'c> {
 
     /// What they cost a month, in each currency.
     pub fn monthly(&self) -> String {
-        let total = |same: &[&ContractJson]| {
-            let yearly: Decimal = same
+        let total = |same_currency: &[&ContractJson]| {
+            let yearly: Decimal = same_currency
                 .iter()
                 .map(|contract| contract.yearly(&contract.value))
                 .sum();
-            self.locale
-                .money((yearly / Decimal::from(12)).round_dp(2), &same[0].unit)
+            self.locale.money(
+                (yearly / Decimal::from(12)).round_dp(2),
+                &same_currency[0].unit,
+            )
         };
 
         let mut totals = self
             .contracts
-            .chunk_by(|one, other| one.unit == other.unit)
+            .chunk_by(|left, right| left.unit == right.unit)
             .map(total);
         totals.join(&format!(" {} ", self.locale.text("page-and")))
     }
@@ -74,12 +77,12 @@ impl<'c> Found<'c> {
             .collect()
     }
 
+    /// Says how many contracts are not named, if there are any.
     pub fn others(&self) -> Option<String> {
-        let count = self
-            .contracts
-            .len()
-            .checked_sub(NAMED)
-            .filter(|count| *count > 0)?;
+        let count = self.contracts.len().saturating_sub(NAMED);
+        if count == 0 {
+            return None;
+        }
         Some(self.locale.text(msg!("insights-found-others", count)))
     }
 }

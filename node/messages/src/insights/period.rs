@@ -22,10 +22,12 @@ impl Period {
         }
     }
 
+    /// The month that has this day.
     pub fn month(day: Date) -> Self {
         Self::between(day.first_of_month(), day.last_of_month())
     }
 
+    /// The year that has this day.
     pub fn year(day: Date) -> Self {
         Self::between(day.first_of_year(), day.last_of_year())
     }
@@ -60,19 +62,23 @@ impl Period {
 
     /// The end of a sentence about it, such as "in December 2026".
     pub fn words(self, locale: &Locale) -> String {
-        let on = |day| long_date(day, locale.lang());
+        let date_text = |day| long_date(day, locale.lang());
         match (self.name(locale), self.since, self.until) {
             (Some(name), ..) => locale.text(msg!("insights-when-in", name)),
             (_, Some(since), Some(until)) if since == until => {
-                locale.text(msg!("insights-when-on", day = on(since)))
+                locale.text(msg!("insights-when-on", day = date_text(since)))
             }
             (_, Some(since), Some(until)) => locale.text(msg!(
                 "insights-when-between",
-                since = on(since),
-                until = on(until)
+                since = date_text(since),
+                until = date_text(until)
             )),
-            (_, Some(since), None) => locale.text(msg!("insights-when-since", day = on(since))),
-            (_, None, Some(until)) => locale.text(msg!("insights-when-until", day = on(until))),
+            (_, Some(since), None) => {
+                locale.text(msg!("insights-when-since", day = date_text(since)))
+            }
+            (_, None, Some(until)) => {
+                locale.text(msg!("insights-when-until", day = date_text(until)))
+            }
             (_, None, None) => locale.text("insights-when-ever"),
         }
     }
@@ -93,35 +99,34 @@ impl Period {
 
     /// Returns a title such as "You spent €12.00 in December 2026". `figure` has no sign.
     pub fn spent(self, locale: &Locale, figure: Markup, is_negative: bool) -> Markup {
-        let id = match self.is_running(locale) {
-            _ if is_negative => "insights-got-back",
-            true => "insights-spent-so-far",
-            false => "insights-spent",
+        let id = if is_negative {
+            "insights-got-back"
+        } else if self.is_running(locale) {
+            "insights-spent-so-far"
+        } else {
+            "insights-spent"
         };
         locale.say(msg!(id, amount = figure, when = self.words(locale)))
     }
 
-    fn ends(self) -> [Option<String>; 2] {
-        [self.since, self.until].map(|end| end.map(|day| day.to_string()))
-    }
-
     /// The request for its sums.
     pub fn list_sums(self) -> ListSums {
-        let [since, until] = self.ends();
-        ListSums::new().since(since).until(until)
+        ListSums::new()
+            .since(day_text(self.since))
+            .until(day_text(self.until))
     }
 
     /// The request for its payments.
     pub fn list_payments(self) -> ListPayments {
-        let [since, until] = self.ends();
-        ListPayments::new().since(since).until(until)
+        ListPayments::new()
+            .since(day_text(self.since))
+            .until(day_text(self.until))
     }
 
-    /// Adds its ends to an address.
+    /// Adds its first and last day to an address.
     pub fn on(self, url: Url) -> Url {
-        let [since, until] = self.ends();
-        url.with_some("since", since.as_deref())
-            .with_some("until", until.as_deref())
+        url.with_some("since", day_text(self.since).as_deref())
+            .with_some("until", day_text(self.until).as_deref())
     }
 
     /// Insights of this month or year, or else of the newest month.
@@ -138,15 +143,17 @@ impl Period {
 
     /// The screen of its spending in one currency. `category` or `payee` may be added.
     pub fn payments(self, currency: &str) -> Url {
-        self.on(Url::new("/payments")).with(
-            "currency",
-            if currency.is_empty() {
-                NO_CURRENCY
-            } else {
-                currency
-            },
-        )
+        let currency = if currency.is_empty() {
+            NO_CURRENCY
+        } else {
+            currency
+        };
+        self.on(Url::new("/payments")).with("currency", currency)
     }
+}
+
+fn day_text(day: Option<Date>) -> Option<String> {
+    day.map(|day| day.to_string())
 }
 
 /// Renders a figure as a link to its payments.

@@ -35,7 +35,8 @@ const SIZE: f32 = 9.5;
 const LINE: f32 = 13.0;
 /// The recipient shows through an envelope's right-hand window, 110 mm from the left and 52 mm from
 /// the top.
-const WINDOW: (f32, f32) = (312.0, HEIGHT - 148.0);
+const WINDOW_LEFT: f32 = 312.0;
+const WINDOW_TOP: f32 = HEIGHT - 148.0;
 
 /// The glyph of a character. Right-to-left scripts get none, since this layout would print their
 /// words backwards.
@@ -50,12 +51,13 @@ fn glyph(letter: char) -> Option<GlyphId> {
 
 /// The characters of a text that can't be printed.
 pub fn missing(text: &str) -> String {
-    let lacked = text
+    let unprintable = text
         .nfc()
         .filter(|letter| !letter.is_whitespace() && glyph(*letter).is_none());
-    lacked.collect::<BTreeSet<_>>().into_iter().collect()
+    unprintable.collect::<BTreeSet<_>>().into_iter().collect()
 }
 
+/// The text with each character that the font lacks replaced by its number.
 fn printable(text: &str) -> String {
     let shown = |letter: char| match glyph(letter) {
         Some(_) => letter.to_string(),
@@ -70,6 +72,7 @@ fn scaled(units: impl Into<f32>) -> f32 {
     units.into() * 1000.0 / f32::from(FACE.units_per_em())
 }
 
+/// The width of a character, in thousandths of the font's size.
 fn advance(letter: char) -> f32 {
     scaled(
         glyph(letter)
@@ -80,18 +83,19 @@ fn advance(letter: char) -> f32 {
 
 /// Splits off what fits into one line. It breaks at a space, or inside a word that is longer than
 /// the line.
-fn first_line(text: &str, room: f32) -> (&str, &str) {
+fn first_line(text: &str, max_width: f32) -> (&str, &str) {
     let mut width = 0.0;
-    for (place, letter) in text.char_indices() {
+    for (index, letter) in text.char_indices() {
         width += advance(letter) * SIZE / 1000.0;
-        if width > room {
-            let (line, rest) = text.split_at(text[..place].rfind(' ').unwrap_or(place));
+        if width > max_width {
+            let (line, rest) = text.split_at(text[..index].rfind(' ').unwrap_or(index));
             return (line, rest.trim_start());
         }
     }
     (text, "")
 }
 
+/// The pages that are laid out so far.
 #[derive(Default)]
 struct Sheets {
     pages: Vec<Content>,
@@ -107,17 +111,16 @@ impl Sheets {
     fn letter(&mut self, letter: &Letter) {
         let regular = TextRenderingMode::Fill;
         self.turn();
-        letter
-            .from
-            .iter()
-            .for_each(|line| self.paragraph(line, MARGIN, regular));
-        self.y = self.y.min(WINDOW.1);
-        letter
-            .to
-            .iter()
-            .for_each(|line| self.paragraph(line, WINDOW.0, regular));
+        for line in &letter.from {
+            self.paragraph(line, MARGIN, regular);
+        }
+
+        self.y = self.y.min(WINDOW_TOP);
+        for line in &letter.to {
+            self.paragraph(line, WINDOW_LEFT, regular);
+        }
         self.y -= 2.0 * LINE;
-        self.paragraph(&letter.dated, WINDOW.0, regular);
+        self.paragraph(&letter.dated, WINDOW_LEFT, regular);
         self.y -= LINE;
 
         // An outline makes the subject bold without a second font.
@@ -129,9 +132,9 @@ impl Sheets {
             if paragraphs.peek().is_none() && self.y < MARGIN + 3.0 * LINE {
                 self.turn();
             }
-            lines
-                .iter()
-                .for_each(|line| self.paragraph(line, MARGIN, regular));
+            for line in lines {
+                self.paragraph(line, MARGIN, regular);
+            }
         }
 
         self.y -= 2.0 * LINE;
@@ -143,6 +146,8 @@ impl Sheets {
         self.y = HEIGHT - MARGIN;
     }
 
+    /// Writes a text from `left` to the right margin, on as many lines as it needs. The further
+    /// lines of a list item are indented.
     fn paragraph(&mut self, text: &str, left: f32, mode: TextRenderingMode) {
         let text = printable(text);
         let indent = if text.starts_with("– ") {
@@ -150,6 +155,7 @@ impl Sheets {
         } else {
             0.0
         };
+
         let mut rest = text.as_str();
         let mut x = left;
         while !rest.is_empty() {
@@ -171,6 +177,7 @@ impl Sheets {
                 .set_font(Name(b"F"), SIZE)
                 .set_text_rendering_mode(mode);
             page.next_line(x, self.y).show(Str(&codes)).end_text();
+
             rest = after;
             x = left + indent;
             self.y -= LINE;
@@ -181,7 +188,10 @@ impl Sheets {
 /// Writes letters as one PDF, each beginning on a new page.
 pub fn write(letters: &[Letter]) -> Vec<u8> {
     let mut sheets = Sheets::default();
-    letters.iter().for_each(|letter| sheets.letter(letter));
+    for letter in letters {
+        sheets.letter(letter);
+    }
+
     let mut pdf = Pdf::new();
     let mut next = Ref::new(1);
     let tree = next.bump();
@@ -192,8 +202,8 @@ pub fn write(letters: &[Letter]) -> Vec<u8> {
         .unwrap_or_default();
     pdf.catalog(next.bump()).pages(tree).lang(TextStr(lang));
     pdf.document_info(next.bump()).title(TextStr(title));
-    let mut pages = Vec::new();
 
+    let mut pages = Vec::new();
     for content in sheets.pages {
         let id = next.bump();
         let stream = next.bump();
@@ -214,12 +224,18 @@ pub fn write(letters: &[Letter]) -> Vec<u8> {
 /// Embeds the used glyphs, with a table back to characters so that a reader can copy and search the
 /// text.
 fn embed_font(pdf: &mut Pdf, next: &mut Ref, sheets: &Sheets) -> Ref {
-    let [font, descendant, descriptor, file, table] = [(); 5].map(|()| next.bump());
+    let font = next.bump();
+    let descendant = next.bump();
+    let descriptor = next.bump();
+    let file = next.bump();
+    let table = next.bump();
+
     pdf.type0_font(font)
         .base_font(FONT_NAME)
         .encoding_predefined(Name(b"Identity-H"))
         .descendant_font(descendant)
         .to_unicode(table);
+
     let mut characters = UnicodeCmap::new(Name(b"Custom"), IDENTITY);
     {
         let mut descendant = pdf.cid_font(descendant);
@@ -237,8 +253,8 @@ fn embed_font(pdf: &mut Pdf, next: &mut Ref, sheets: &Sheets) -> Ref {
         }
     }
     pdf.stream(table, &characters.finish());
-    let bounds = FACE.global_bounding_box();
 
+    let bounds = FACE.global_bounding_box();
     pdf.font_descriptor(descriptor)
         .name(FONT_NAME)
         .flags(FontFlags::SYMBOLIC)
@@ -255,11 +271,11 @@ fn embed_font(pdf: &mut Pdf, next: &mut Ref, sheets: &Sheets) -> Ref {
         .stem_v(80.0)
         .font_file2(file);
 
-    let used = subsetter::subset(dejavu::sans::regular(), 0, &sheets.subset)
+    let subset = subsetter::subset(dejavu::sans::regular(), 0, &sheets.subset)
         .expect("the glyphs are this font's own");
-    pdf.stream(file, &deflated(&used))
+    pdf.stream(file, &deflated(&subset))
         .filter(Filter::FlateDecode)
-        .pair(Name(b"Length1"), used.len() as i32);
+        .pair(Name(b"Length1"), subset.len() as i32);
     font
 }
 

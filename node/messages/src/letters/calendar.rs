@@ -38,15 +38,20 @@ impl Period {
     }
 }
 
+/// The public holidays under one law, from `holidays.toml`.
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Holidays {
+    /// The month and the day of each.
     fixed: Vec<[i8; 2]>,
+    /// The days after Easter Sunday.
     easter: Vec<i64>,
+    /// The month, which of its weekdays, and that weekday, with 1 for Monday.
     weekdays: Vec<[i8; 3]>,
     substitute: Option<Substitute>,
 }
 
+/// The day that is off instead of a holiday on a weekend.
 #[derive(Clone, Copy, Deserialize)]
 #[serde(rename_all = "lowercase")]
 enum Substitute {
@@ -55,11 +60,11 @@ enum Substitute {
 }
 
 impl Holidays {
+    /// The first working day that is not before `day`.
     fn working_day_from(&self, day: Day) -> Day {
-        first_weekday(
-            day,
-            &[self.of_year(day.0.year()), self.of_year(day.0.year() + 1)].concat(),
-        )
+        let year = day.0.year();
+        let holidays = [self.of_year(year), self.of_year(year + 1)].concat();
+        first_weekday(day, &holidays)
     }
 
     fn of_year(&self, year: i16) -> Vec<Day> {
@@ -69,6 +74,7 @@ impl Holidays {
             .flat_map(|&[month, day]| Date::new(year, month, day))
             .map(Day)
             .collect();
+
         for day in days.clone().into_iter().filter(|day| day.is_weekend()) {
             match self.substitute {
                 Some(Substitute::Nearest) if day.0.weekday() == Weekday::Saturday => {
@@ -89,6 +95,7 @@ impl Holidays {
     }
 }
 
+/// The first day from `day` on that is neither on a weekend nor in `except`.
 fn first_weekday(mut day: Day, except: &[Day]) -> Day {
     while day.is_weekend() || except.contains(&day) {
         day = day.plus(1);

@@ -46,6 +46,7 @@ struct Rules {
 static RULES: LazyLock<Rules> = data!("contracts.toml");
 
 impl Rule {
+    /// One of the rule's texts, such as `rule` or `cite`.
     pub fn text(&self, lang: Lang, key: &str) -> Option<String> {
         Some(typeset(
             lang,
@@ -67,10 +68,8 @@ pub fn rule(notice: &ContractNotice) -> Option<&'static Rule> {
 pub fn paper_ways(notice: &ContractNotice) -> Option<&'static [Medium]> {
     match rule(notice) {
         Some(rule) => rule.ways.as_deref(),
-        None => notice
-            .kind
-            .is_tenancy()
-            .then_some(&[Medium::Post, Medium::Hand][..]),
+        None if notice.kind.is_tenancy() => Some(&[Medium::Post, Medium::Hand]),
+        None => None,
     }
 }
 
@@ -79,11 +78,12 @@ pub fn instead(notice: &ContractNotice) -> &'static [Medium] {
     rule(notice).map_or(&[], |rule| &rule.instead)
 }
 
+/// Whether this contract can be cancelled in this way.
 pub fn allows(notice: &ContractNotice, by: Medium) -> bool {
-    paper_ways(notice).map_or(
-        by != Medium::Insurer || instead(notice).contains(&by),
-        |ways| ways.contains(&by),
-    )
+    match paper_ways(notice) {
+        Some(ways) => ways.contains(&by),
+        None => by != Medium::Insurer || instead(notice).contains(&by),
+    }
 }
 
 /// The likely last day of the contract. These periods do not move for a weekend or a holiday.
@@ -109,25 +109,26 @@ pub fn last_day(notice: &ContractNotice, arrival: Day, by: Option<Medium>) -> Op
         }
         Ending::Yearly(months) => {
             let earliest = Period::Months(months).after(arrival);
-            let mut dates =
+            let mut renewals =
                 std::iter::successors(notice.renews, |day| Some(Period::Months(12).after(*day)));
-            dates.find(|day| *day >= earliest)?.plus(-1).max(arrival)
+            let renewal = renewals.find(|day| *day >= earliest)?;
+            renewal.plus(-1).max(arrival)
         }
     })
 }
 
 /// The rule in plain words, or that Allod has not checked it.
 pub fn rule_note(notice: &ContractNotice, lang: Lang) -> String {
-    rule(notice)
-        .and_then(|rule| rule.text(lang, "rule"))
-        .unwrap_or_else(|| {
-            let id = if notice.kind.is_tenancy() {
-                "letter-unchecked-tenancy"
-            } else {
-                "letter-unchecked"
-            };
-            Messages::of(lang).text(id)
-        })
+    if let Some(text) = rule(notice).and_then(|rule| rule.text(lang, "rule")) {
+        return text;
+    }
+
+    let id = if notice.kind.is_tenancy() {
+        "letter-unchecked-tenancy"
+    } else {
+        "letter-unchecked"
+    };
+    Messages::of(lang).text(id)
 }
 
 /// Which law was read, and in which version.
@@ -135,8 +136,11 @@ pub fn source_note(notice: &ContractNotice, lang: Lang) -> String {
     let Some(rule) = rule(notice) else {
         return Messages::of(lang).text("letter-cites-nothing");
     };
-    let version = Day::parse(&rule.version)
-        .map_or_else(|| rule.version.clone(), |day| long_date(day.0, lang));
+
+    let version = match Day::parse(&rule.version) {
+        Some(day) => long_date(day.0, lang),
+        None => rule.version.clone(),
+    };
     let cite = rule.text(lang, "cite").unwrap_or_default();
     Messages::of(lang).text(msg!("letter-rule-source", cite, version))
 }

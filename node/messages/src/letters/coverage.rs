@@ -23,31 +23,39 @@ static PHRASES: LazyLock<Phrases> = data!("answers.toml");
 /// The questions and paths of a request that a text mentions. This is a guess, and the person can
 /// correct it.
 pub fn covered(proceeding: &Proceeding, text: &str) -> Vec<String> {
-    let text = text.to_lowercase().replace('_', " ");
-    // A reply often quotes the request, whose own words prove nothing. Not every mail program marks
-    // a quotation.
+    let text = unquoted_text(proceeding, text);
+    let mut questions = standing::asked(proceeding);
+    questions.retain(|question| mentions(&text, question));
+    questions
+}
+
+/// A reply in lower case and on one line, without its quotations of the request, whose own words
+/// prove nothing. Not every mail program marks a quotation.
+fn unquoted_text(proceeding: &Proceeding, reply: &str) -> String {
     let letters = proceeding
         .steps
         .iter()
         .filter_map(|step| step.letter.as_ref());
-    let own = letters
+    let own_text = letters
         .map(|letter| letter.body.join(" ").to_lowercase())
         .join(" ");
     let is_quoted = |line: &str| {
-        line.starts_with('>') || (line.len() >= QUOTED_MIN_BYTES && own.contains(line))
+        line.starts_with('>') || (line.len() >= QUOTED_MIN_BYTES && own_text.contains(line))
     };
-    let text = text
+
+    let reply = reply.to_lowercase().replace('_', " ");
+    reply
         .lines()
         .filter(|line| !is_quoted(line.trim_end()))
-        .join(" ");
-    let mut asked = standing::asked(proceeding);
+        .join(" ")
+}
 
-    asked.retain(|asked| match PHRASES.questions.get(asked) {
+/// Whether a text has one of the phrases of a question, or the label of a path.
+fn mentions(text: &str, question: &str) -> bool {
+    match PHRASES.questions.get(question) {
         Some(phrases) => phrases.iter().any(|phrase| text.contains(phrase)),
-        None => {
-            asked != "copy"
-                && Lang::iter().any(|lang| text.contains(&label(asked, lang).to_lowercase()))
-        }
-    });
-    asked
+        // Only records show that a copy came.
+        None if question == "copy" => false,
+        None => Lang::iter().any(|lang| text.contains(&label(question, lang).to_lowercase())),
+    }
 }

@@ -72,6 +72,7 @@ struct HolidayFile {
     laws: BTreeMap<Law, Holidays>,
 }
 
+/// The periods and authorities of each law.
 pub static LAWS: LazyLock<Laws> = data!("laws.toml");
 static COUNTRIES: LazyLock<Countries> = data!("countries.toml");
 static HOLIDAYS: LazyLock<HolidayFile> = data!("holidays.toml");
@@ -110,6 +111,7 @@ pub fn holidays(law: Law) -> &'static Holidays {
     &HOLIDAYS.laws[&law]
 }
 
+/// The periods of a right. One that has none of its own has those of all rights about data.
 pub fn clock(law: Law, right: RightWord) -> &'static Clock {
     let clocks = &rules(law).clocks;
     clocks.get(right.word()).unwrap_or(&clocks["data"])
@@ -129,32 +131,39 @@ pub fn questions(law: Law, right: RightWord) -> &'static [String] {
     }
 }
 
+/// The authority that hears a complaint: that of the person's country, or else that of the law.
 pub fn authority(law: Law, right: RightWord, country_name: &str) -> &'static Authority {
-    let national =
-        country(country_name).filter(|country| country.law == law && !right.is_about_contract());
-    national
-        .and_then(|country| country.authority.as_ref())
-        .unwrap_or(&rules(law).authorities[right.family()])
+    if let Some(country) = country(country_name)
+        && country.law == law
+        && !right.is_about_contract()
+        && let Some(national) = &country.authority
+    {
+        return national;
+    }
+    &rules(law).authorities[right.family()]
 }
 
 /// A text from the first of these tables that has it. A law's own texts come before those that it
 /// shares.
 pub fn text(law: Law, lang: Lang, tables: &[&str], key: &str) -> Option<String> {
     let file = lang.pick(&ENGLISH, &FRENCH);
-    let laws = [
+    let law_names = [
         Some(law.word()),
         rules(law).like.map(Law::word),
         Some("any"),
     ];
-    let text = laws
+    let sections = law_names
         .into_iter()
         .flatten()
-        .filter_map(|law| file.get(law))
-        .find_map(|law| {
-            let tables = tables.iter().filter_map(|table| law.get(*table));
-            tables
-                .chain([law])
-                .find_map(|table| table.get(key)?.as_str())
-        })?;
-    Some(typeset(lang, text))
+        .filter_map(|name| file.get(name));
+
+    for section in sections {
+        let subsections = tables.iter().filter_map(|table| section.get(*table));
+        for table in subsections.chain([section]) {
+            if let Some(text) = table.get(key).and_then(toml::Value::as_str) {
+                return Some(typeset(lang, text));
+            }
+        }
+    }
+    None
 }

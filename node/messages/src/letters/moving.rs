@@ -8,6 +8,7 @@ use serde::Deserialize;
 
 use crate::{Lang, Message, Messages, letter_format::long_date, typeset};
 
+/// The name of a public body and what it needs, in each language.
 #[derive(Deserialize)]
 struct Body {
     en: [String; 2],
@@ -33,8 +34,18 @@ pub fn public_bodies(lives_in: &str, lang: Lang) -> Vec<[String; 2]> {
 
 /// The title of a role, and what those in it need.
 pub fn role_texts(role: MoveRole, lang: Lang) -> [String; 2] {
-    ["role", "needs"]
-        .map(|part| Messages::of(lang).text(format!("letter-move-{part}-{}", role.word())))
+    let ids = match role {
+        MoveRole::Bank => ["letter-move-role-bank", "letter-move-needs-bank"],
+        MoveRole::Employer => ["letter-move-role-employer", "letter-move-needs-employer"],
+        MoveRole::Insurer => ["letter-move-role-insurer", "letter-move-needs-insurer"],
+        MoveRole::Energy => ["letter-move-role-energy", "letter-move-needs-energy"],
+        MoveRole::Public => ["letter-move-role-public", "letter-move-needs-public"],
+        MoveRole::Landlord => ["letter-move-role-landlord", "letter-move-needs-landlord"],
+        MoveRole::Phone => ["letter-move-role-phone", "letter-move-needs-phone"],
+        MoveRole::Supplier => ["letter-move-role-supplier", "letter-move-needs-supplier"],
+        MoveRole::Other => ["letter-move-role-other", "letter-move-needs-other"],
+    };
+    ids.map(|id| Messages::of(lang).text(id))
 }
 
 fn day(view: &MoveJson, lang: Lang) -> String {

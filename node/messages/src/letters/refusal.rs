@@ -9,7 +9,8 @@ allod_protocol::refusals! {
     /// `sort` is `guess`, `claims` or `none`, and `found` has the addresses. `who` is what to type
     /// for the company. `about` is `data`, `contract`, or `paper` for a notice that needs a postal
     /// address.
-    Unconfirmed { peer: Text, who: Text, sort: Text, found: Text, about: Text } = "letter-unconfirmed", Usage;
+    Unconfirmed { peer: Text, who: Text, sort: Text, found: Text, about: Text }
+        = "letter-unconfirmed", Usage;
     NeedsText { right: Text } = "letter-needs-text", Usage;
     NeedsNumber { } = "letter-needs-number", Usage;
     NeedsDay { peer: Text } = "letter-needs-day", Usage;

@@ -1,9 +1,9 @@
 //! Computes the state and the deadlines of a request by letter from its steps, its law and the day.
 
 use allod_api::{
-    Day, LetterStanding, LetterStep, Medium, NextStep, PostedLetter, Proceeding,
+    ClockStart, Day, LetterStanding, LetterStep, Medium, NextStep, PostedLetter, Proceeding,
     RequestState::{
-        Answered, Cancelled, Complained, Draft, Extended, Overdue, Partly, Paused, Refused,
+        self, Answered, Cancelled, Complained, Draft, Extended, Overdue, Partly, Paused, Refused,
         Waiting, Withdrawn,
     },
     RightWord, StepKind,
@@ -18,21 +18,32 @@ use super::{
     refusal::LetterRefusal,
 };
 
-fn arrival(posted: PostedLetter<'_>) -> (Day, &'static str) {
+/// The day on which a letter arrived, as far as that is known or presumed.
+fn arrival(posted: PostedLetter<'_>) -> Day {
     match (posted.sent.received, posted.sent.by) {
-        (Some(day), _) => (day, "received"),
-        (None, Some(Medium::Post)) => (posted.sent.on.plus(LAWS.post_days), "post"),
-        _ => (posted.sent.on, "sent"),
+        (Some(day), _) => day,
+        (None, Some(Medium::Post)) => posted.sent.on.plus(LAWS.post_days),
+        _ => posted.sent.on,
     }
 }
 
+/// What [`arrival`] rests on.
+fn arrival_basis(posted: PostedLetter<'_>) -> ClockStart {
+    match (posted.sent.received, posted.sent.by) {
+        (Some(_), _) => ClockStart::Received,
+        (None, Some(Medium::Post)) => ClockStart::Post,
+        _ => ClockStart::Sent,
+    }
+}
+
+/// The legal periods that apply to this request.
 pub fn clock(proceeding: &Proceeding) -> &'static Clock {
     law::clock(proceeding.law, proceeding.governed_by())
 }
 
 /// The only valid ways to send the letter at this index, if it must be on paper.
-pub fn paper_ways(proceeding: &Proceeding, place: usize) -> Option<&'static [Medium]> {
-    if place != 0 {
+pub fn paper_ways(proceeding: &Proceeding, index: usize) -> Option<&'static [Medium]> {
+    if index != 0 {
         return None;
     }
     contracts::paper_ways(proceeding.notice.as_ref()?)
@@ -41,11 +52,15 @@ pub fn paper_ways(proceeding: &Proceeding, place: usize) -> Option<&'static [Med
 /// The last day of the cancelled contract. For a draft it is counted as if the letter arrived
 /// today.
 pub fn last_day(proceeding: &Proceeding, today: Day) -> Option<Day> {
-    let posted = proceeding.last_posted(StepKind::Request);
-    let (arrival, by) = posted.map_or((today, None), |posted| (arrival(posted).0, posted.sent.by));
-    proceeding
-        .said_end()
-        .or_else(|| contracts::last_day(proceeding.notice.as_ref()?, arrival, by))
+    if let Some(stated) = proceeding.said_end() {
+        return Some(stated);
+    }
+
+    let notice = proceeding.notice.as_ref()?;
+    match proceeding.last_posted(StepKind::Request) {
+        Some(posted) => contracts::last_day(notice, arrival(posted), posted.sent.by),
+        None => contracts::last_day(notice, today, None),
+    }
 }
 
 /// What answers are compared with: the law's questions, and the paths that the person named.
@@ -68,136 +83,214 @@ pub fn needs_reminder_first(proceeding: &Proceeding) -> bool {
     proceeding.is_about_contract() && proceeding.last_posted(StepKind::Reminder).is_none()
 }
 
-/// Returns for how many days the clock was paused, and the start of the current pause, if any.
-fn pauses(proceeding: &Proceeding, today: Day) -> (i64, Option<Day>) {
+/// The times during which a request's clock stood still.
+struct Pauses {
+    /// Their length together, including the current one until today.
+    days: i64,
+    /// The start of the current pause, if there is one.
+    since: Option<Day>,
+}
+
+fn pauses(proceeding: &Proceeding, today: Day) -> Pauses {
     let mut days = 0;
     let mut since = None;
     for step in &proceeding.steps {
         if step.what == StepKind::Paused {
-            since = Some(
-                proceeding
-                    .posted()
-                    .first()
-                    .map_or(step.on, |first| step.on.max(arrival(*first).0))
-                    .min(today),
-            );
-        } else if step.what == StepKind::Resumed || step.what.is_answer() {
-            days += since.take().map_or(0, |since| step.on.since(since).max(0));
+            // A clock can't stop before it has started.
+            let start = match proceeding.posted().first() {
+                Some(first) => step.on.max(arrival(*first)),
+                None => step.on,
+            };
+            since = Some(start.min(today));
+        } else if (step.what == StepKind::Resumed || step.what.is_answer())
+            && let Some(start) = since.take()
+        {
+            days += step.on.since(start).max(0);
         }
     }
-    (days + since.map_or(0, |since| today.since(since)), since)
+
+    if let Some(start) = since {
+        days += today.since(start);
+    }
+    Pauses { days, since }
 }
 
+/// Computes where a request stands on the day `today`.
 pub fn on(proceeding: &Proceeding, today: Day) -> LetterStanding {
     let clock = clock(proceeding);
-    let posted = proceeding.posted();
-    let (start, counted_from) = posted
-        .first()
-        .map_or((today, "sent"), |first| arrival(*first));
-    let (paused_days, paused_since) = pauses(proceeding, today);
+    let (start, counted_from) = match proceeding.posted().first() {
+        Some(first) => (arrival(*first), arrival_basis(*first)),
+        None => (today, ClockStart::Sent),
+    };
+    let pauses = pauses(proceeding, today);
     let holidays = law::holidays(proceeding.law);
-    let end = |period: Period| period.end(holidays, start, paused_days);
+    let end_of = |period: Period| period.end(holidays, start, pauses.days);
     let is_extended = proceeding.last(StepKind::Extended).is_some();
     let due = match clock.extended {
-        Some(extended) if is_extended => end(extended),
-        _ => end(clock.answer),
+        Some(extended) if is_extended => end_of(extended),
+        _ => end_of(clock.answer),
     };
-    let answered = proceeding
-        .steps
-        .iter()
-        .rposition(|step| step.what.is_answer());
 
-    let mut state = match proceeding.answer().map(|answer| answer.what) {
+    let mut state = state_of_request(proceeding, &pauses, due, today);
+    let mut next = None;
+    if let Some(letter) = unanswered_letter(proceeding) {
+        (state, next) = follow_up(proceeding, letter, state, due, today);
+    }
+
+    let send_to = |to| {
+        Some(Next {
+            step: NextStep::Send,
+            to,
+            on: today,
+        })
+    };
+    match proceeding.steps.last().map(|step| step.what) {
+        Some(StepKind::Withdrawn) => {
+            state = Withdrawn;
+            next = None;
+        }
+        Some(StepKind::Complaint) => next = send_to(proceeding.authority.as_str()),
+        _ if proceeding.is_unsent() => next = send_to(proceeding.who.as_str()),
+        _ => {}
+    }
+    let next = next.unwrap_or(Next {
+        step: NextStep::Nothing,
+        to: complaint_recipient(proceeding),
+        on: today,
+    });
+
+    let can_extend = !is_extended && proceeding.answer().is_none();
+    LetterStanding {
+        today,
+        start,
+        counted_from: counted_from.into(),
+        due,
+        by_law: !clock.courtesy && Some(start) >= clock.binds_from,
+        confirm_by: clock.confirm.map(end_of),
+        extendable_to: if can_extend {
+            clock.extended.map(end_of)
+        } else {
+            None
+        },
+        state: state.into(),
+        next: next.step.into(),
+        next_to: next.to.to_owned(),
+        next_on: next.on,
+        missing: unanswered_questions(proceeding),
+    }
+}
+
+/// What the person can do next, towards whom, and from when.
+struct Next<'p> {
+    step: NextStep,
+    to: &'p str,
+    on: Day,
+}
+
+/// The state that the answer and the deadline give a request, before reminders and complaints
+/// count.
+fn state_of_request(
+    proceeding: &Proceeding,
+    pauses: &Pauses,
+    due: Day,
+    today: Day,
+) -> RequestState {
+    let posted = proceeding.posted();
+    match proceeding.answer().map(|answer| answer.what) {
         Some(StepKind::Answered) => Answered,
         Some(StepKind::Partly) => Partly,
         Some(_) => Refused,
         None if posted.is_empty() => Draft,
         None if posted[0].sent.by.is_some_and(Medium::needs_no_letter) => Cancelled,
-        None if paused_since.is_some() => Paused,
+        None if pauses.since.is_some() => Paused,
         None if today > due => Overdue,
-        None if is_extended => Extended,
+        None if proceeding.last(StepKind::Extended).is_some() => Extended,
         None => Waiting,
+    }
+}
+
+/// The last letter that went out, unless an answer came after it. An answer settles the letters
+/// before it.
+fn unanswered_letter(proceeding: &Proceeding) -> Option<PostedLetter<'_>> {
+    let last_answer = proceeding
+        .steps
+        .iter()
+        .rposition(|step| step.what.is_answer());
+    let last_letter = proceeding.posted().pop()?;
+    (Some(last_letter.place) > last_answer).then_some(last_letter)
+}
+
+/// The state of a request whose last `letter` has no answer, and the step that follows.
+fn follow_up<'p>(
+    proceeding: &'p Proceeding,
+    letter: PostedLetter<'_>,
+    state: RequestState,
+    due: Day,
+    today: Day,
+) -> (RequestState, Option<Next<'p>>) {
+    let holidays = law::holidays(proceeding.law);
+    let to_company = |step, on| Next {
+        step,
+        to: &proceeding.who,
+        on,
+    };
+    let to_complaint_recipient = |step, on| Next {
+        step,
+        to: complaint_recipient(proceeding),
+        on,
+    };
+    let after_period = |step, period: Option<Period>| {
+        let on = period?.end(holidays, arrival(letter), 0);
+        Some(to_complaint_recipient(step, on))
     };
 
-    let hears = if escalates(proceeding) {
+    match (state, letter.written.what) {
+        (Cancelled, _) => (state, None),
+        (Paused, _) => (state, Some(to_company(NextStep::Resume, today))),
+        (Waiting | Extended, _) => (state, Some(to_company(NextStep::Remind, due))),
+        (_, StepKind::Reminder) => {
+            // A reminder after an answer says that the answer was not complete.
+            let state = if state == Answered { Partly } else { state };
+            let reminder_due = LAWS.reminder.end(holidays, letter.written.on, 0);
+            let on = reminder_due.max(letter.sent.on);
+            (state, Some(to_complaint_recipient(NextStep::Complain, on)))
+        }
+        (_, StepKind::Escalation) => {
+            let next = after_period(NextStep::Complain, clock(proceeding).escalation);
+            (Complained, next)
+        }
+        (_, StepKind::Complaint) => {
+            let next = after_period(NextStep::Inquire, clock(proceeding).report);
+            (Complained, next)
+        }
+        _ => (state, Some(to_company(NextStep::Remind, due))),
+    }
+}
+
+/// Who hears the next complaint: the company itself, or the authority.
+fn complaint_recipient(proceeding: &Proceeding) -> &str {
+    if escalates(proceeding) {
         &proceeding.who
     } else {
         &proceeding.authority
-    };
-
-    // An answer settles the letters before it.
-    let mut next = match posted.last().filter(|last| Some(last.place) > answered) {
-        None => None,
-        Some(_) if state == Cancelled => None,
-        Some(_) if state == Paused => Some((NextStep::Resume, &proceeding.who, today)),
-        Some(_) if state == Waiting || state == Extended => {
-            Some((NextStep::Remind, &proceeding.who, due))
-        }
-        Some(last) => {
-            let after = |period: Period| period.end(holidays, arrival(*last).0, 0);
-            match last.written.what {
-                StepKind::Reminder => {
-                    if state == Answered {
-                        state = Partly;
-                    }
-                    Some((
-                        NextStep::Complain,
-                        hears,
-                        LAWS.reminder
-                            .end(holidays, last.written.on, 0)
-                            .max(last.sent.on),
-                    ))
-                }
-                StepKind::Escalation => {
-                    state = Complained;
-                    clock
-                        .escalation
-                        .map(|period| (NextStep::Complain, hears, after(period)))
-                }
-                StepKind::Complaint => {
-                    state = Complained;
-                    clock
-                        .report
-                        .map(|period| (NextStep::Inquire, hears, after(period)))
-                }
-                _ => Some((NextStep::Remind, &proceeding.who, due)),
-            }
-        }
-    };
-
-    match proceeding.steps.last().map(|step| step.what) {
-        Some(StepKind::Withdrawn) => (state, next) = (Withdrawn, None),
-        Some(StepKind::Complaint) => next = Some((NextStep::Send, &proceeding.authority, today)),
-        _ if proceeding.is_unsent() => next = Some((NextStep::Send, &proceeding.who, today)),
-        _ => {}
     }
+}
 
-    let checked = &proceeding.steps[proceeding
+/// What was asked and no answer covers. The person's last check replaces all findings before it.
+fn unanswered_questions(proceeding: &Proceeding) -> Vec<String> {
+    let last_check = proceeding
         .steps
         .iter()
-        .rposition(|step| step.what == StepKind::Checked)
-        .unwrap_or(0)..];
-    let mut missing = asked(proceeding);
-    missing.retain(|asked| !checked.iter().any(|step| step.found.covers.contains(asked)));
-    let (next, next_to, next_on) = next.unwrap_or((NextStep::Nothing, hears, today));
-    LetterStanding {
-        today,
-        start,
-        counted_from: counted_from.to_owned(),
-        due,
-        by_law: !clock.courtesy && Some(start) >= clock.binds_from,
-        confirm_by: clock.confirm.map(end),
-        extendable_to: if is_extended || answered.is_some() {
-            None
-        } else {
-            clock.extended.map(end)
-        },
-        state: state.into(),
-        next: next.into(),
-        next_to: next_to.clone(),
-        next_on,
-        missing,
-    }
+        .rposition(|step| step.what == StepKind::Checked);
+    let steps = &proceeding.steps[last_check.unwrap_or(0)..];
+
+    let mut questions = asked(proceeding);
+    questions.retain(|question| {
+        !steps
+            .iter()
+            .any(|step| step.found.covers.contains(question))
+    });
+    questions
 }
 
 /// Whether this is a valid way for the newest letter. A notice that must be on paper needs its way
@@ -215,10 +308,14 @@ fn goes_by(proceeding: &Proceeding, by: Option<Medium>) -> bool {
 }
 
 /// Checks that a step can come next.
+///
+/// # Errors
+/// The request was withdrawn, the step's days are out of order, or the state or the law does not
+/// allow it.
 pub fn allows(proceeding: &Proceeding, step: &LetterStep, today: Day) -> Result<(), Failure> {
     let id = proceeding.reference();
     let standing = on(proceeding, today);
-    let paused_since = pauses(proceeding, today).1;
+    let paused_since = pauses(proceeding, today).since;
     let earliest = match step.what {
         StepKind::Sent if proceeding.newest() == 0 => None,
         StepKind::Resumed => paused_since,

@@ -1,8 +1,9 @@
 //! Puts the state and deadlines of a request by letter into sentences and calendar events.
 
 use allod_api::{
-    AnswerFile, Day, Law, LetterJson, LetterReply, LetterStep, MailingOutcome, Medium, NextStep,
-    OwnReply, ReplyKind, ReplyMatch, RequestState, RightWord, StepKind, is_privacy_mailbox,
+    AnswerFile, ClockStart, Day, Law, LetterJson, LetterReply, LetterStep, MailingOutcome, Medium,
+    MoveRole, NextStep, OwnReply, Proceeding, ReplyKind, ReplyMatch, RequestState, RightWord,
+    StepKind, Word, is_privacy_mailbox,
 };
 use allod_protocol::model::{
     path::{FieldPath, Path},
@@ -22,6 +23,7 @@ pub fn say(view: &LetterJson, lang: Lang, id: &str, day: Day) -> String {
     Messages::of(lang).text(msg!(id, ..facts(view, lang, day)))
 }
 
+/// The facts that every sentence about a request may use.
 pub fn facts(view: &LetterJson, lang: Lang, day: Day) -> Facts {
     facts!(
         peer = &view.proceeding.who,
@@ -39,24 +41,28 @@ pub fn title(view: &LetterJson, lang: Lang) -> String {
     use RequestState::*;
     let state = &view.standing.state;
     let id = match state.known() {
-        _ if view.proceeding.is_in_doubt() => "letter-is-in-doubt".to_owned(),
-        _ if view.proceeding.mishap().is_some() => "letter-is-bounced".to_owned(),
-        Some(Waiting | Overdue) if !view.standing.by_law => "letter-is-asked".to_owned(),
-        Some(Draft | Paused | Complained | Answered | Partly | Withdrawn | Cancelled) => {
-            format!("letter-is-{state}")
-        }
-        _ => format!("page-request-is-{state}"),
+        _ if view.proceeding.is_in_doubt() => "letter-is-in-doubt",
+        _ if view.proceeding.mishap().is_some() => "letter-is-bounced",
+        Some(Waiting | Overdue) if !view.standing.by_law => "letter-is-asked",
+        Some(Draft) => "letter-is-draft",
+        Some(Paused) => "letter-is-paused",
+        Some(Complained) => "letter-is-complained",
+        Some(Answered) => "letter-is-answered",
+        Some(Partly) => "letter-is-partly",
+        Some(Withdrawn) => "letter-is-withdrawn",
+        Some(Cancelled) => "letter-is-cancelled",
+        _ => &crate::rights::state_id(state),
     };
-    say(view, lang, &id, view.standing.due)
+    say(view, lang, id, view.standing.due)
 }
 
 /// What is asked, in a few words.
 pub fn subject(view: &LetterJson, lang: Lang) -> String {
     let is_move = view.proceeding.move_notice().is_some();
     Messages::of(lang).text(if is_move {
-        "letter-move-subject".to_owned()
+        "letter-move-subject"
     } else {
-        view.proceeding.right.message("right")
+        view.proceeding.right.subject_id()
     })
 }
 
@@ -80,15 +86,21 @@ pub fn ending(view: &LetterJson, lang: Lang) -> Option<String> {
 /// What the person can do next, and from when.
 pub fn advice(view: &LetterJson, lang: Lang) -> Option<String> {
     let next = &view.standing.next;
-    let now = if view.is_time() { "-now" } else { "" };
-    (*next != NextStep::Nothing).then(|| {
-        say(
-            view,
-            lang,
-            &format!("letter-next-{next}{now}"),
-            view.standing.next_on,
-        )
-    })
+    let id = match (next.known(), view.is_time()) {
+        (Some(NextStep::Nothing), _) => return None,
+        (Some(NextStep::Send), false) => "letter-next-send",
+        (Some(NextStep::Resume), false) => "letter-next-resume",
+        (Some(NextStep::Remind), false) => "letter-next-remind",
+        (Some(NextStep::Remind), true) => "letter-next-remind-now",
+        (Some(NextStep::Complain), false) => "letter-next-complain",
+        (Some(NextStep::Complain), true) => "letter-next-complain-now",
+        (Some(NextStep::Inquire), false) => "letter-next-inquire",
+        (Some(NextStep::Inquire), true) => "letter-next-inquire-now",
+        // A newer node's word has no message here, and is shown as this id.
+        (_, false) => &format!("letter-next-{next}"),
+        (_, true) => &format!("letter-next-{next}-now"),
+    };
+    Some(say(view, lang, id, view.standing.next_on))
 }
 
 /// How the deadline is counted, while the clock runs.
@@ -101,25 +113,25 @@ pub fn clock_notes(view: &LetterJson, lang: Lang) -> Vec<String> {
         return Vec::new();
     }
 
-    let extendable_to = if view.is_time() {
-        None
-    } else {
-        standing.extendable_to
+    let counted_id = match &standing.counted_from {
+        Word::Known(ClockStart::Received) => "letter-counted-received",
+        Word::Known(ClockStart::Sent) => "letter-counted-sent",
+        Word::Known(ClockStart::Post) => "letter-counted-post",
+        Word::Unknown(word) => &format!("letter-counted-{word}"),
     };
-    let counted = format!("letter-counted-{}", standing.counted_from);
-    let notes = [
-        (counted.as_str(), Some(standing.start)),
-        (
-            "letter-confirm-by",
-            standing.confirm_by.filter(|day| *day >= standing.today),
-        ),
-        ("letter-extendable", extendable_to),
-    ];
+    let mut notes = vec![say(view, lang, counted_id, standing.start)];
 
+    if let Some(day) = standing.confirm_by
+        && day >= standing.today
+    {
+        notes.push(say(view, lang, "letter-confirm-by", day));
+    }
+    if let Some(day) = standing.extendable_to
+        && !view.is_time()
+    {
+        notes.push(say(view, lang, "letter-extendable", day));
+    }
     notes
-        .into_iter()
-        .filter_map(|(id, day)| Some(say(view, lang, id, day?)))
-        .collect()
 }
 
 /// Returns the steps in the order in which they were noted, each as a day, a sentence and the
@@ -127,44 +139,59 @@ pub fn clock_notes(view: &LetterJson, lang: Lang) -> Vec<String> {
 pub fn history(view: &LetterJson, lang: Lang) -> Vec<(Day, String, Option<usize>)> {
     let mut lines = Vec::new();
     let posted = view.proceeding.posted();
-    for (place, step) in view.proceeding.steps.iter().enumerate() {
-        let id = format!("letter-step-{}", step.what.word());
-        if let Some(sent) = posted
-            .iter()
-            .find(|posted| posted.place == place)
-            .map(|posted| posted.sent)
-        {
-            let by = sent.by.map_or("", Medium::word);
-            let id = sent
-                .by
-                .filter(|by| by.needs_no_letter())
-                .map_or(id, |by| format!("letter-step-by-{}", by.word()));
-            lines.push((
-                sent.on,
-                Messages::of(lang).text(msg!(id, by, ..facts(view, lang, sent.on))),
-                Some(place),
-            ));
-            lines.extend(
-                sent.received
-                    .map(|day| (day, say(view, lang, "letter-step-arrived", day), None)),
-            );
+    for (index, step) in view.proceeding.steps.iter().enumerate() {
+        if let Some(letter) = posted.iter().find(|letter| letter.place == index) {
+            let sent = letter.sent;
+            lines.push((sent.on, sent_sentence(view, lang, step, sent), Some(index)));
+            if let Some(day) = sent.received {
+                lines.push((day, say(view, lang, "letter-step-arrived", day), None));
+            }
         } else if !step.what.is_letter()
-            && !matches!(
-                step.what,
-                StepKind::Sent | StepKind::Checked | StepKind::Bounced
-            )
+            && let Some(id) = step_id(step.what)
         {
-            lines.push((step.on, say(view, lang, &id, step.on), Some(place)));
+            lines.push((step.on, say(view, lang, id, step.on), Some(index)));
         }
 
-        let replies = view
-            .proceeding
-            .written_back()
-            .filter(|own| own.after == place as u64 + 1);
-        lines
-            .extend(replies.map(|own| (own.mailing.day(), own_reply_title(view, lang, own), None)));
+        for reply in view.proceeding.written_back() {
+            if reply.after == index as u64 + 1 {
+                lines.push((
+                    reply.mailing.day(),
+                    own_reply_title(view, lang, reply),
+                    None,
+                ));
+            }
+        }
     }
     lines
+}
+
+/// Says which letter went out, and in which way.
+fn sent_sentence(view: &LetterJson, lang: Lang, written: &LetterStep, sent: &LetterStep) -> String {
+    let id = match sent.by {
+        Some(Medium::Button) => "letter-step-by-button",
+        Some(Medium::Insurer) => "letter-step-by-insurer",
+        _ => step_id(written.what).unwrap_or_default(),
+    };
+    let by = sent.by.map_or("", Medium::word);
+    Messages::of(lang).text(msg!(id, by, ..facts(view, lang, sent.on)))
+}
+
+/// The id of a step's line in the history, unless it only qualifies another step.
+fn step_id(kind: StepKind) -> Option<&'static str> {
+    match kind {
+        StepKind::Request => Some("letter-step-request"),
+        StepKind::Reminder => Some("letter-step-reminder"),
+        StepKind::Escalation => Some("letter-step-escalation"),
+        StepKind::Complaint => Some("letter-step-complaint"),
+        StepKind::Paused => Some("letter-step-paused"),
+        StepKind::Resumed => Some("letter-step-resumed"),
+        StepKind::Extended => Some("letter-step-extended"),
+        StepKind::Answered => Some("letter-step-answered"),
+        StepKind::Partly => Some("letter-step-partly"),
+        StepKind::Refused => Some("letter-step-refused"),
+        StepKind::Withdrawn => Some("letter-step-withdrawn"),
+        StepKind::Sent | StepKind::Checked | StepKind::Bounced => None,
+    }
 }
 
 /// Where one of the person's replies went, and what became of it.
@@ -184,7 +211,6 @@ pub fn own_reply_title(view: &LetterJson, lang: Lang, own: &OwnReply) -> String 
 
 /// What the person must know before a letter goes out.
 pub fn warnings(view: &LetterJson, lang: Lang, step: &LetterStep) -> Vec<String> {
-    let messages = Messages::of(lang);
     let proceeding = &view.proceeding;
     let is_unreachable =
         step.address.is_empty() && step.letter.iter().all(|letter| letter.email.is_empty());
@@ -194,44 +220,65 @@ pub fn warnings(view: &LetterJson, lang: Lang, step: &LetterStep) -> Vec<String>
             .iter()
             .any(|letter| is_privacy_mailbox(&letter.email));
 
-    let consequence = match proceeding.move_notice() {
-        Some(moving) => format!("letter-warn-move-{}", moving.role.word()),
-        None if proceeding
-            .notice
-            .as_ref()
-            .is_some_and(|notice| notice.kind.is_tenancy()) =>
-        {
-            "letter-warn-tenancy".to_owned()
-        }
-        None => format!("letter-warn-{}", proceeding.topic()),
-    };
-
-    let ids = [
-        (step.what == StepKind::Request && messages.has(&consequence))
-            .then_some(consequence.as_str()),
-        (step.what == StepKind::Escalation).then_some("letter-company-first"),
-        step.foreign.then_some("letter-foreign"),
-        step.guessed.then_some("letter-guessed"),
-        is_misplaced.then_some("letter-privacy-mailbox"),
-        (is_unreachable && step.what != StepKind::Complaint).then_some("letter-no-recipient"),
-    ];
-    let tables = [proceeding.topic(), proceeding.family()];
-    let legal = match step.what {
-        StepKind::Request => law::text(proceeding.law, lang, &tables, "warning"),
-        StepKind::Complaint => law::text(proceeding.law, lang, &tables, "complaint_warning"),
-        _ => None,
-    };
+    let mut ids = Vec::new();
+    match step.what {
+        StepKind::Request => ids.extend(consequence_id(proceeding)),
+        StepKind::Escalation => ids.push("letter-company-first"),
+        _ => {}
+    }
+    if step.foreign {
+        ids.push("letter-foreign");
+    }
+    if step.guessed {
+        ids.push("letter-guessed");
+    }
+    if is_misplaced {
+        ids.push("letter-privacy-mailbox");
+    }
+    if is_unreachable && step.what != StepKind::Complaint {
+        ids.push("letter-no-recipient");
+    }
 
     let mut notes: Vec<String> = ids
         .into_iter()
-        .flatten()
         .map(|id| say(view, lang, id, step.on))
-        .chain(legal)
         .collect();
-    if step.what == StepKind::Request {
-        notes.extend(ending(view, lang));
+    let tables = [proceeding.topic(), proceeding.family()];
+    match step.what {
+        StepKind::Request => {
+            notes.extend(law::text(proceeding.law, lang, &tables, "warning"));
+            notes.extend(ending(view, lang));
+        }
+        StepKind::Complaint => {
+            notes.extend(law::text(
+                proceeding.law,
+                lang,
+                &tables,
+                "complaint_warning",
+            ));
+        }
+        _ => {}
     }
     notes
+}
+
+/// The id of the warning about what this request brings about, if it needs one.
+fn consequence_id(proceeding: &Proceeding) -> Option<&'static str> {
+    if let Some(moving) = proceeding.move_notice() {
+        return (moving.role == MoveRole::Energy).then_some("letter-warn-move-energy");
+    }
+
+    let is_tenancy = proceeding
+        .notice
+        .as_ref()
+        .is_some_and(|notice| notice.kind.is_tenancy());
+    match proceeding.right {
+        _ if is_tenancy => Some("letter-warn-tenancy"),
+        RightWord::Erase => Some("letter-warn-erase"),
+        RightWord::Cancel => Some("letter-warn-cancel"),
+        RightWord::Restrict => Some("letter-warn-restrict"),
+        _ => None,
+    }
 }
 
 /// Why a letter that Allod tried to send still waits.
@@ -266,35 +313,35 @@ pub fn reply_title(lang: Lang, reply: &LetterReply) -> String {
 
 /// How far a reply can be trusted, and what became of it.
 pub fn reply_notes(view: &LetterJson, lang: Lang, reply: &LetterReply) -> Vec<String> {
-    let is_filed = view.proceeding.has_filed(reply);
-    let is_unsure = !reply.sure && reply.may_answer();
-    let notes = [
-        (reply.sure && reply.may_answer()).then_some("letter-reply-sure"),
-        is_unsure.then_some(match reply.matched_by {
+    let mut ids = Vec::new();
+    if reply.may_answer() {
+        ids.push(match reply.matched_by {
+            _ if reply.sure => "letter-reply-sure",
             ReplyMatch::Thread => "letter-reply-unsure-thread",
             ReplyMatch::Reference => "letter-reply-unsure-reference",
-        }),
-        reply.cut.then_some("letter-reply-cut"),
-        if is_filed {
-            Some("letter-reply-filed")
-        } else {
-            reply.aside.then_some("letter-reply-aside")
-        },
-    ];
+        });
+    }
+    if reply.cut {
+        ids.push("letter-reply-cut");
+    }
+    if view.proceeding.has_filed(reply) {
+        ids.push("letter-reply-filed");
+    } else if reply.aside {
+        ids.push("letter-reply-aside");
+    }
 
-    let resent = view.proceeding.resent(reply).map(|mailing| {
-        Messages::of(lang).text(msg!(
+    let mut notes: Vec<String> = ids
+        .into_iter()
+        .map(|id| say(view, lang, id, reply.day()))
+        .collect();
+    if let Some(mailing) = view.proceeding.resent(reply) {
+        notes.push(Messages::of(lang).text(msg!(
             "letter-reply-resent",
             address = &mailing.to,
             ..facts(view, lang, mailing.day())
-        ))
-    });
+        )));
+    }
     notes
-        .into_iter()
-        .flatten()
-        .map(|id| say(view, lang, id, reply.day()))
-        .chain(resent)
-        .collect()
 }
 
 /// Which law the letters follow, and how old Allod's knowledge of it is.
@@ -305,7 +352,12 @@ pub fn law_note(view: &LetterJson, lang: Lang) -> String {
         return Messages::of(lang).text("letter-cites-nothing");
     }
 
-    let law = Messages::of(lang).text(format!("letter-law-{}", view.proceeding.law.word()));
+    let law = Messages::of(lang).text(match view.proceeding.law {
+        Law::Eu => "letter-law-eu",
+        Law::Fr => "letter-law-fr",
+        Law::Uk => "letter-law-uk",
+        Law::California => "letter-law-california",
+    });
     Messages::of(lang).text(msg!(
         "letter-law-note",
         law,
@@ -324,18 +376,7 @@ pub fn ics(view: &LetterJson, lang: Lang) -> Option<Vec<u8>> {
 
     let day = view.standing.next_on;
     let compact = |day: Day| String::from(day).replace('-', "");
-    let summary = say(view, lang, "letter-event", day)
-        .replace('\\', "\\\\")
-        .replace(';', "\\;")
-        .replace(',', "\\,");
-
-    // Fifteen characters always fit into the 75 bytes of a line.
-    let summary = summary
-        .chars()
-        .chunks(15)
-        .into_iter()
-        .map(String::from_iter)
-        .join("\n ");
+    let summary = ics_text(&say(view, lang, "letter-event", day));
     let uid = &view.proceeding.request;
     let sequence = view.proceeding.steps.len();
     let stamp = compact(view.standing.today);
@@ -345,11 +386,24 @@ pub fn ics(view: &LetterJson, lang: Lang) -> Option<Vec<u8>> {
     let event = format!(
         "BEGIN:VCALENDAR\nVERSION:2.0\nPRODID:-//Allod//Requests//EN\nBEGIN:VEVENT\nUID:{uid}\n\
          SEQUENCE:{sequence}\n\
-         DTSTAMP:{stamp}T000000Z\nDTSTART;VALUE=DATE:{start}\nDTEND;VALUE=DATE:{end}\nSUMMARY:{summary}\n\
+         DTSTAMP:{stamp}T000000Z\nDTSTART;VALUE=DATE:{start}\nDTEND;VALUE=DATE:{end}\n\
+         SUMMARY:{summary}\n\
          BEGIN:VALARM\nACTION:DISPLAY\nDESCRIPTION:{summary}\nTRIGGER:-P2DT15H\n\
          END:VALARM\nEND:VEVENT\nEND:VCALENDAR\n"
     );
     Some(event.replace('\n', "\r\n").into_bytes())
+}
+
+/// Escapes a text for iCalendar, and folds it into lines (RFC 5545 §3.1 and §3.3.11).
+fn ics_text(text: &str) -> String {
+    let escaped = text
+        .replace('\\', "\\\\")
+        .replace(';', "\\;")
+        .replace(',', "\\,");
+
+    // Fifteen characters always fit into the 75 bytes of a line.
+    let lines = escaped.chars().chunks(15);
+    lines.into_iter().map(String::from_iter).join("\n ")
 }
 
 /// One of a request's questions, or a path that it names, in the reader's words.

@@ -29,7 +29,7 @@ impl Locale {
     pub fn add_labels(labels: Vec<LabelJson>) {
         let labels = labels
             .into_iter()
-            .map(|one| ((one.kind, one.field), one.label));
+            .map(|label| ((label.kind, label.field), label.label));
         CURRENT.with(|locale| Arc::make_mut(&mut locale.borrow_mut().labels).extend(labels));
     }
 

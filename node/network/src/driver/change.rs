@@ -1,7 +1,7 @@
 //! Reacts to a change of this machine's network.
 //!
-//! The engine is told, so that it dials without its backoff, and open attempts restart. Links are
-//! only marked as doubted, since most changes leave them alive. But a dead link would delay a
+//! The engine is notified, so that it dials without its backoff, and open attempts restart. Links
+//! are only marked as doubted, since most changes leave them alive. But a dead link would delay a
 //! revocation until the request times out, so a doubted link gets little time for its next answer.
 
 use std::time::Instant;
@@ -30,6 +30,7 @@ impl SwarmLoop {
         self.poll_routes();
         self.names.start_over();
         self.dialling.restart(self.may_dial_itself(), now);
+
         self.links.doubt_all();
         for ((channel, _), (_, link)) in &self.requests {
             if *channel == Channel::Session {
@@ -40,7 +41,7 @@ impl SwarmLoop {
         }
     }
 
-    /// Notes that a peer sent a message, which proves that its link is alive.
+    /// Records that a peer sent a message, which proves that its link is alive.
     pub(super) fn heard_from(&mut self, peer: &PeerId) {
         if let Some(state) = self.links.of_peer(peer) {
             state.is_doubted = false;
@@ -48,7 +49,7 @@ impl SwarmLoop {
         }
     }
 
-    /// Ends the doubted links that did not answer in time. The engine is told at once, since
+    /// Ends the doubted links that did not answer in time. The engine is notified at once, since
     /// closing a dead connection takes seconds.
     pub(super) fn give_up_silent_links(&mut self, now: Instant) {
         let silent: Vec<_> = self.on_trial.extract_if(|_, until| *until <= now).collect();

@@ -5,8 +5,9 @@ use std::time::Instant;
 use libp2p::{
     PeerId,
     gossipsub::{self, MessageAcceptance},
-    request_response as rr,
-    request_response::{InboundRequestId, OutboundFailure, OutboundRequestId, ResponseChannel},
+    request_response::{
+        self as rr, InboundRequestId, OutboundFailure, OutboundRequestId, ResponseChannel,
+    },
     swarm::{ConnectionId, SwarmEvent},
 };
 use tracing::debug;
@@ -26,6 +27,7 @@ use crate::{
 type Event = SwarmEvent<BehaviourEvent>;
 
 impl SwarmLoop {
+    /// Handles one event of the swarm.
     pub(super) fn on_swarm(&mut self, event: Event) {
         self.note_flushed(&event);
         match event {
@@ -111,11 +113,11 @@ impl SwarmLoop {
 
     fn tell_listening(&mut self) {
         self.routes = Routes::now();
-        let addresses = self.routes.best_first(
-            self.listening
-                .iter()
-                .map(|(_, address)| without_key(address)),
-        );
+        let own = self
+            .listening
+            .iter()
+            .map(|(_, address)| without_key(address));
+        let addresses = self.routes.best_first(own);
         self.outbox.must(NetworkEvent::Listening { addresses });
     }
 
@@ -128,6 +130,8 @@ impl SwarmLoop {
         }
     }
 
+    /// Creates the link for a peer's first connection, and announces it to the engine. While that
+    /// is far behind, a peer that called us is disconnected instead.
     fn on_established(&mut self, peer: PeerId, connection: ConnectionId, origin: Option<Origin>) {
         let dialled = match self.dialling.established(connection) {
             Established::Won(outbound_id) => Some(outbound_id),
@@ -142,9 +146,9 @@ impl SwarmLoop {
             return;
         }
 
-        let announced = dialled.is_some() || !self.outbox.is_overfull();
-        let link = self.links.add(peer, announced, Instant::now());
-        if announced {
+        let is_announced = dialled.is_some() || !self.outbox.is_overfull();
+        let link = self.links.add(peer, is_announced, Instant::now());
+        if is_announced {
             self.outbox.must(NetworkEvent::LinkUp {
                 link,
                 dialled,
@@ -155,6 +159,7 @@ impl SwarmLoop {
         }
     }
 
+    /// Ends a peer's link, with its unanswered requests.
     pub(super) fn on_closed(&mut self, peer: PeerId) {
         let Some(state) = self.links.remove(&peer) else {
             return;
@@ -170,70 +175,25 @@ impl SwarmLoop {
 
     fn on_exchange(&mut self, channel: Channel, event: ExchangesEvent) {
         match event {
-            rr::Event::Message {
-                peer,
-                message:
+            rr::Event::Message { peer, message, .. } => {
+                self.heard_from(&peer);
+                match message {
                     rr::Message::Request {
                         request_id,
                         request,
                         channel: reply,
-                    },
-                ..
-            } => {
-                self.heard_from(&peer);
-                self.on_request(peer, channel, request_id, request, reply);
-            }
-            rr::Event::Message {
-                peer,
-                message:
+                    } => {
+                        self.on_request(peer, channel, request_id, request, reply);
+                    }
                     rr::Message::Response {
                         request_id,
                         response,
-                    },
-                ..
-            } => {
-                self.heard_from(&peer);
-                if matches!(response, Frame::Refused) {
-                    self.watch.failed(Instant::now());
+                    } => self.on_response(channel, request_id, response),
                 }
-                let Some(outbound_id) = self.settle(channel, request_id) else {
-                    return;
-                };
-
-                let failed = |reason| NetworkEvent::Failed {
-                    outbound_id,
-                    reason,
-                };
-                self.outbox.must(match response {
-                    Frame::Whole(bytes) => NetworkEvent::Answered { outbound_id, bytes },
-                    Frame::TooLarge { announced_bytes } => {
-                        failed(RequestFailure::AnswerTooLarge { announced_bytes })
-                    }
-                    Frame::Refused => failed(RequestFailure::Refused),
-                });
             }
             rr::Event::OutboundFailure {
                 request_id, error, ..
-            } => {
-                let Some(outbound_id) = self.settle(channel, request_id) else {
-                    return;
-                };
-
-                self.watch.failed(Instant::now());
-                let reason = match error {
-                    OutboundFailure::DialFailure => RequestFailure::Gone,
-                    OutboundFailure::Timeout => RequestFailure::Timeout,
-                    OutboundFailure::UnsupportedProtocols => RequestFailure::Unsupported,
-                    OutboundFailure::ConnectionClosed | OutboundFailure::Io(_) => {
-                        RequestFailure::Broken
-                    }
-                };
-
-                self.outbox.must(NetworkEvent::Failed {
-                    outbound_id,
-                    reason,
-                });
-            }
+            } => self.on_request_failed(channel, request_id, &error),
             rr::Event::InboundFailure { request_id, .. } => {
                 if let Some(&exchange) = self.by_request.get(&(channel, request_id)) {
                     drop(self.close_exchange(exchange));
@@ -241,6 +201,50 @@ impl SwarmLoop {
             }
             rr::Event::ResponseSent { .. } => {}
         }
+    }
+
+    fn on_response(&mut self, channel: Channel, request: OutboundRequestId, response: Frame) {
+        if matches!(response, Frame::Refused) {
+            self.watch.failed(Instant::now());
+        }
+        let Some(outbound_id) = self.settle(channel, request) else {
+            return;
+        };
+
+        let failed = |reason| NetworkEvent::Failed {
+            outbound_id,
+            reason,
+        };
+        self.outbox.must(match response {
+            Frame::Whole(bytes) => NetworkEvent::Answered { outbound_id, bytes },
+            Frame::TooLarge { announced_bytes } => {
+                failed(RequestFailure::AnswerTooLarge { announced_bytes })
+            }
+            Frame::Refused => failed(RequestFailure::Refused),
+        });
+    }
+
+    fn on_request_failed(
+        &mut self,
+        channel: Channel,
+        request: OutboundRequestId,
+        error: &OutboundFailure,
+    ) {
+        let Some(outbound_id) = self.settle(channel, request) else {
+            return;
+        };
+        self.watch.failed(Instant::now());
+
+        let reason = match error {
+            OutboundFailure::DialFailure => RequestFailure::Gone,
+            OutboundFailure::Timeout => RequestFailure::Timeout,
+            OutboundFailure::UnsupportedProtocols => RequestFailure::Unsupported,
+            OutboundFailure::ConnectionClosed | OutboundFailure::Io(_) => RequestFailure::Broken,
+        };
+        self.outbox.must(NetworkEvent::Failed {
+            outbound_id,
+            reason,
+        });
     }
 
     /// Removes a finished request of ours and frees its slot in the window.
@@ -301,13 +305,14 @@ impl SwarmLoop {
         }
 
         let exchange = Exchange(self.last_exchange + 1);
-        let room = bytes.room.clone();
-        if !self.outbox.may(NetworkEvent::Request {
+        let reservation = bytes.room.clone();
+        let event = NetworkEvent::Request {
             link,
             exchange,
             channel,
             bytes,
-        }) {
+        };
+        if !self.outbox.may(event) {
             debug!(link = link.0, "refused: the engine is behind");
             return;
         }
@@ -315,16 +320,14 @@ impl SwarmLoop {
         state.exchanges += 1;
         self.last_exchange = exchange.0;
         self.by_request.insert((channel, request), exchange);
-        self.open.insert(
-            exchange,
-            Open {
-                link,
-                channel,
-                request,
-                reply,
-                _room: room,
-            },
-        );
+        let open = Open {
+            link,
+            channel,
+            request,
+            reply,
+            _room: reservation,
+        };
+        self.open.insert(exchange, open);
     }
 
     fn on_gossip(&mut self, event: gossipsub::Event) {
@@ -344,47 +347,10 @@ impl SwarmLoop {
         let _ = gossip.report_message_validation_result(&message_id, &propagation_source, verdict);
     }
 
+    /// Passes a hint to the engine if it is valid and within the rate limits, and decides whether
+    /// gossipsub forwards it.
     fn judge_hint(&mut self, peer: &PeerId, message: gossipsub::Message) -> MessageAcceptance {
-        let now = Instant::now();
-        let too_many = !self.hints.take(now);
-        let Some(state) = self.links.of_peer(peer) else {
-            return MessageAcceptance::Ignore;
-        };
-
-        let heavy = !state.protected && state.hints.lacks(now) >= f64::from(limits::HINTS_HEAVY);
-        if too_many && heavy && state.silent_until.is_none() {
-            debug!(
-                link = state.link.0,
-                "too many hints, and many of this stranger's"
-            );
-            state.silent_until = Some(now + self.pacing.flood_silence);
-            self.swarm
-                .behaviour_mut()
-                .gossip
-                .set_application_score(peer, FLOOD_SCORE);
-            return MessageAcceptance::Ignore;
-        }
-
-        if !state.hints.take(now) {
-            if state.hints.overdrawn() >= limits::HINTS_OVERDRAWN_MAX
-                && state.silent_until.is_none()
-            {
-                debug!(
-                    link = state.link.0,
-                    protected = state.protected,
-                    "a flood of hints"
-                );
-                state.silent_until = Some(now + self.pacing.flood_silence);
-                if state.protected {
-                    self.swarm
-                        .behaviour_mut()
-                        .gossip
-                        .set_application_score(peer, FLOOD_SCORE);
-                } else {
-                    self.swarm.behaviour().admission.fine(peer);
-                    let _ = self.swarm.disconnect_peer_id(*peer);
-                }
-            }
+        if !self.admit_hint(peer) {
             return MessageAcceptance::Ignore;
         }
 
@@ -399,6 +365,55 @@ impl SwarmLoop {
             }
             _ => MessageAcceptance::Reject,
         }
+    }
+
+    /// Counts a hint against the rate limits, and returns whether it is within them. A neighbour
+    /// that floods us is muted or disconnected.
+    fn admit_hint(&mut self, peer: &PeerId) -> bool {
+        let now = Instant::now();
+        let is_total_exceeded = !self.hints.take(now);
+        let Some(state) = self.links.of_peer(peer) else {
+            return false;
+        };
+        let is_muted = state.silent_until.is_some();
+
+        let is_heavy_stranger =
+            !state.protected && state.hints.lacks(now) >= f64::from(limits::HINTS_HEAVY);
+        if is_total_exceeded && is_heavy_stranger && !is_muted {
+            debug!(
+                link = state.link.0,
+                "too many hints, and many of this stranger's"
+            );
+            state.silent_until = Some(now + self.pacing.flood_silence);
+            self.graylist(peer);
+            return false;
+        }
+
+        if state.hints.take(now) {
+            return true;
+        }
+
+        if state.hints.overdrawn() >= limits::HINTS_OVERDRAWN_MAX && !is_muted {
+            debug!(
+                link = state.link.0,
+                protected = state.protected,
+                "a flood of hints"
+            );
+            state.silent_until = Some(now + self.pacing.flood_silence);
+            if state.protected {
+                self.graylist(peer);
+            } else {
+                self.swarm.behaviour().admission.fine(peer);
+                let _ = self.swarm.disconnect_peer_id(*peer);
+            }
+        }
+        false
+    }
+
+    /// Makes gossipsub ignore a neighbour.
+    fn graylist(&mut self, peer: &PeerId) {
+        let gossip = &mut self.swarm.behaviour_mut().gossip;
+        gossip.set_application_score(peer, FLOOD_SCORE);
     }
 }
 

@@ -1,8 +1,8 @@
 //! A company's screens for its counter codes.
 
 use allod_api::{
-    AddCode, CodeJson, CodeReach, CodeRisk, ListCodes, PlannedAskJson, RemoveCode, ReplaceCodes,
-    ShowDomain, ShowStatus, Url,
+    AddCode, CodeJson, CodeReach, CodeRisk, ListCodes, OrText, PlannedAskJson, RemoveCode,
+    ReplaceCodes, ShowDomain, ShowStatus, Text, Url,
 };
 use allod_messages::customers::labels;
 use maud::{Markup, html};
@@ -105,7 +105,7 @@ fn request(code: &CodeJson) -> Markup {
     };
 
     let named = |selectors| all_names(labels(&locale(), selectors));
-    let purpose = format!("purpose-{}", ask.purpose);
+    let purpose = format!("purpose-{}", ask.purpose.as_text());
     let lasts = match (ask.lasts_s, time(&ask.until)) {
         (Some(seconds), None) => say(msg!("page-code-days", count = seconds.div_ceil(DAY_S))),
         (None, None) => say("page-code-no-end"),
@@ -115,7 +115,7 @@ fn request(code: &CodeJson) -> Markup {
         dl.record {
             @if !ask.selectors.is_empty() { (detail("page-code-needed", named(&ask.selectors))) }
             @if !ask.optional.is_empty() { (detail("page-code-optional", named(&ask.optional))) }
-            (detail("page-code-purpose", if locale().has(&purpose) { say(purpose) } else { bdi(&ask.purpose) }))
+            (detail("page-code-purpose", if locale().has(&purpose) { say(purpose) } else { bdi(ask.purpose.as_text()) }))
             (detail("page-code-lasts", lasts))
         }
     }
@@ -161,7 +161,7 @@ async fn add(context: PageContext, sent: FormData) -> PageResult {
     let ask = PlannedAskJson {
         selectors,
         optional,
-        purpose,
+        purpose: OrText::Text(purpose),
         reason,
         lasts_s,
         ..PlannedAskJson::default()

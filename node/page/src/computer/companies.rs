@@ -16,8 +16,8 @@ mod unknown;
 use std::{cmp::Reverse, collections::HashSet, time::Duration};
 
 use allod_api::{
-    CompanyJson, KnownBy, ListCompanies, ListRights, NoteCompany, RemoveCompany, RequestDirection,
-    RequestJson, RequestState, ShowCompany, Url, Who,
+    CompanyJson, KnownBy, ListCompanies, ListRights, NoteCompany, OrText, RemoveCompany,
+    RequestDirection, RequestJson, RequestState, ShowCompany, Url, Who,
     things::{answers, is_path, known, thing},
 };
 use allod_client::ClientError;
@@ -282,7 +282,7 @@ async fn add_note(context: PageContext, name: String, sent: FormData) -> PageRes
     };
     let note = NoteCompany::new(&name, [what])
         .not(sent.one("not") == "true")
-        .since(sent.some("since"));
+        .since(sent.some("since").map(|text| OrText::Text(text.to_owned())));
     let noted = context.call(note).await?.who;
     let said = msg!("companies-noted", name = &noted.company);
     Ok(context.done(company_path(&noted.peer.unwrap_or(name)), said))

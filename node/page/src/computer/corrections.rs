@@ -4,7 +4,7 @@
 
 use allod_api::{ContractJson, ListUnknownPayees, OWN, UnknownPayeesJson, Url};
 use allod_client::ClientError;
-use allod_core::finance::sums::{INCOME, REFUNDS};
+use allod_finance::sums::{INCOME, REFUNDS};
 use allod_formats::payee::{
     category::{ALL, OTHER, TRANSFERS},
     key,

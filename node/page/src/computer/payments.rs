@@ -7,7 +7,7 @@ use std::time::Duration;
 use allod_api::{
     ListPayments, PaymentJson, PaymentsJson, PaymentsTotalJson, SortedRecordJson, Url,
 };
-use allod_core::finance::sums::{Flow, INCOME, categories};
+use allod_finance::sums::{Flow, INCOME, categories};
 use allod_messages::{
     insights::{
         figures::{group_name, label},
@@ -217,7 +217,7 @@ pub async fn of_records(
             record: record.clone(),
             date: known.map_or_else(|| text("date"), |known| known.date.clone()),
             amount: text("amount"),
-            currency: allod_core::finance::row::label(&text("currency")).to_owned(),
+            currency: allod_finance::row::label(&text("currency")).to_owned(),
             payee: known.and_then(|known| known.payee.clone()),
             category: known
                 .map(|known| known.category.clone())

@@ -3,7 +3,7 @@
 
 use allod_api::{
     AddLogin, AuditJson, CloseStaffPage, ListAudit, ListCustomers, ListStaff, OpenStaffPage,
-    RemoveLogin, ShowStaffPage, StaffPageJson, Url,
+    RemoveLogin, ShowStaffPage, StaffPageJson, Url, Word,
 };
 use allod_formats::import::paper::iban;
 use allod_messages::customers::purpose_name;
@@ -142,7 +142,10 @@ fn once(context: &PageContext, lead: impl Phrase, secret: &str) -> PageResult {
 
 async fn add(context: PageContext, sent: FormData) -> PageResult {
     let added = context
-        .call_or_back(AddLogin::new(sent.one("name"), sent.one("role")), HERE)
+        .call_or_back(
+            AddLogin::new(sent.one("name"), Word::parse(sent.one("role"))),
+            HERE,
+        )
         .await?;
     once(
         &context,

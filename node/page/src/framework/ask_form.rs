@@ -3,6 +3,8 @@
 //!
 //! A screen puts [`fields`] into its own `form`, and gives what comes back to [`Wish::read`].
 
+use allod_protocol::model::time::Timestamp;
+
 use allod_formats::import::field_name;
 use allod_messages::{
     answers,
@@ -151,7 +153,7 @@ impl Wish {
 
     /// The end of a loan that is asked for today.
     #[must_use]
-    pub fn until(&self) -> Option<String> {
+    pub fn until(&self) -> Option<Timestamp> {
         locale().end_of_day(&locale().day_ahead(self.days?.into()).to_string())
     }
 }

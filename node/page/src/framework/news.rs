@@ -9,7 +9,7 @@ use std::{cmp::Reverse, collections::HashMap, fmt::Display, time::Duration};
 
 use allod_api::{Items, Request, Url};
 use allod_client::{Client, ClientError, Pending, Typed};
-use allod_core::finance::days_between;
+use allod_finance::days_between;
 use itertools::Itertools;
 use jiff::{Span, civil::Date};
 use maud::{Markup, Render, html};

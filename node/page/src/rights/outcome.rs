@@ -17,6 +17,7 @@ use allod_protocol::{
     exchanges::rights::{CONCLUDED, LENT_COPY},
     model::{limits::SELECTORS_MAX, path::Selector},
     record::labels::THEIR_LABELS,
+    step::command::Mode,
     step::command::PeerState,
     wire::body::NodeKind,
 };
@@ -356,8 +357,8 @@ async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResul
         context
             .call(
                 Lend::new(peer, selectors, sent.one("purpose"))
-                    .until(&until)
-                    .mode("once"),
+                    .until(until)
+                    .mode(Mode::Once),
             )
             .await?;
     }

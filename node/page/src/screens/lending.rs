@@ -225,7 +225,7 @@ async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResul
         };
         let loan = Lend::new(&peer.id, selectors, sent.one("purpose"))
             .until(until)
-            .mode(mode.as_str());
+            .mode(mode);
         match context.try_call(loan.terms(sent.some("terms"))).await {
             Err(error) => late(context.refusal(&error)?),
             Ok(lent) => {

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, HashMap};
 
 use allod_api::{ACCOUNT_SEPARATOR, Subtype};
 use allod_app::server::rows::Row;
-use allod_core::finance::{days_between, row::compact};
+use allod_finance::{days_between, row::compact};
 use allod_protocol::model::codec::Coded;
 use itertools::Itertools;
 use jiff::civil::Date;

@@ -3,7 +3,7 @@
 use allod_api::{
     BillState, BillWarning, DiscountJson, DocumentJson, PaperJson, SettlingPaymentJson,
 };
-use allod_core::finance::days_between;
+use allod_finance::days_between;
 use allod_formats::{invoice::with_cents, time_text};
 use jiff::civil::Date;
 use rust_decimal::Decimal;

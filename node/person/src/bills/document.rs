@@ -7,7 +7,7 @@ use allod_api::{
     is_shared_sender,
 };
 use allod_app::server::rows::Row;
-use allod_core::finance::row::{Row as Record, compact, label};
+use allod_finance::row::{Row as Record, compact, label};
 use allod_formats::import::mail::key;
 use allod_protocol::model::codec::Coded;
 use itertools::Itertools;

@@ -8,7 +8,7 @@
 use std::collections::{BTreeSet, HashMap, HashSet};
 
 use allod_api::{BillWarning, Subtype, is_shared_sender};
-use allod_core::finance::row::compact;
+use allod_finance::row::compact;
 use rust_decimal::Decimal;
 
 use super::{

@@ -10,7 +10,7 @@ use allod_app::{
     index::with_index,
     server::{Api, Reply},
 };
-use allod_core::{finance::row::Row, index::Index};
+use allod_finance::row::Row;
 use allod_formats::{
     import::mail::{key, short_key},
     payee, time_text,
@@ -19,6 +19,7 @@ use allod_protocol::{
     model::refusal::Refusal,
     sharing::gift::acceptance::{Decision, Decisions},
 };
+use allod_search::Index;
 use itertools::{Itertools, izip};
 
 use super::{

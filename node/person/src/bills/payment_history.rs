@@ -3,17 +3,15 @@
 use std::collections::{BTreeSet, HashMap, HashSet};
 
 use allod_api::PAYMENT_PREFIX;
-use allod_core::{
-    finance::{
-        Books, Payment, days_between,
-        row::{compact, label},
-    },
-    index::Index,
+use allod_finance::{
+    Books, Payment, days_between,
+    row::{compact, label},
 };
 use allod_formats::{
     import::mail::key,
     payee::{brands, means::Means},
 };
+use allod_search::Index;
 use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;

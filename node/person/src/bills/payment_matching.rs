@@ -5,7 +5,7 @@
 
 use std::collections::{HashMap, HashSet};
 
-use allod_core::finance::days_between;
+use allod_finance::days_between;
 use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;

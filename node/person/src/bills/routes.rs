@@ -8,7 +8,7 @@ use allod_app::{
     index::with_index,
     server::{Api, Reply, Routes},
 };
-use allod_core::finance::days_between;
+use allod_finance::days_between;
 use allod_formats::import::mail::{key, short_key};
 use allod_protocol::model::refusal::Code;
 

@@ -12,7 +12,7 @@ use allod_app::{
     index::with_index,
     server::{Api, Reply},
 };
-use allod_core::finance::{
+use allod_finance::{
     Books,
     readings::Reading,
     tariff,

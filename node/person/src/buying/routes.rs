@@ -107,7 +107,7 @@ async fn list_wishes(api: Api, _: ListWishes) -> Reply<Items<WishJson>> {
 }
 
 async fn add_wish(api: Api, new: AddWish) -> Reply<WishJson> {
-    let category = category(&new.category)?;
+    let category = category(new.category.as_str())?;
     let until = read_optional_time(&new.until)?;
     let most = new.max.as_deref().map(amount).transpose()?;
     let most = most.map(|most| wishes::Amount {

@@ -18,7 +18,7 @@ use allod_app::{
         rows::{Row, fingerprint},
     },
 };
-use allod_core::finance::{Books, contracts::Contract};
+use allod_finance::{Books, contracts::Contract};
 use allod_messages::insights::written;
 use allod_protocol::{
     exchanges::wishes::{self, Offers, Origin, Show, WishState, WishView},
@@ -297,10 +297,7 @@ pub async fn note(
         ));
     }
 
-    if stage
-        .as_deref()
-        .is_some_and(|word| SwitchStage::parse(word).is_none())
-    {
+    if stage.as_ref().is_some_and(|word| word.known().is_none()) {
         return Err(bad_parameter(
             "stage",
             "is not chosen, confirmed, done or dropped",
@@ -320,7 +317,7 @@ pub async fn note(
     api.change_row(move |all: &mut Switches| {
         let switch = all.0.entry(id).or_default();
         if let Some(stage) = stage {
-            switch.stage = stage;
+            switch.stage = stage.to_string();
         }
         if replaces.is_some() {
             switch.old = old;

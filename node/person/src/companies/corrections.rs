@@ -10,13 +10,11 @@ use allod_app::{
     books::books,
     server::{Api, Reply},
 };
-use allod_core::{
-    failure::NodeRefusal,
-    finance::{
-        Books, Payment,
-        corrections::{Change, Correction, Corrections, category_named},
-        sums::INCOME,
-    },
+use allod_core::failure::NodeRefusal;
+use allod_finance::{
+    Books, Payment,
+    corrections::{Change, Correction, Corrections, category_named},
+    sums::INCOME,
 };
 use allod_formats::{
     import::record_name,

@@ -5,10 +5,8 @@ use allod_api::{
     ShowPayee,
 };
 use allod_app::server::{Api, Reply, bad_parameter};
-use allod_core::{
-    failure::{Failure, NodeRefusal},
-    finance::corrections::{Change, Correction, Corrections},
-};
+use allod_core::failure::{Failure, NodeRefusal};
+use allod_finance::corrections::{Change, Correction, Corrections};
 use allod_protocol::{
     model::refusal::Refusal,
     step::{

@@ -13,7 +13,7 @@ use allod_app::{
         input::{path, read_kind},
     },
 };
-use allod_core::finance::Books;
+use allod_finance::Books;
 use allod_formats::{
     import::mail::{Sender, key, label},
     json::untyped_scalar,

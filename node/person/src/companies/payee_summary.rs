@@ -6,7 +6,7 @@ use std::{
 };
 
 use allod_api::{ContractPriceJson, PaidJson, PayeeGuessJson};
-use allod_core::finance::{Books, Payment};
+use allod_finance::{Books, Payment};
 use allod_formats::{
     import::mail::{key, short_key},
     payee,

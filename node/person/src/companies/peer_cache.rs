@@ -11,7 +11,7 @@ use allod_app::{
     peers,
     server::{Api, Reply},
 };
-use allod_core::finance::Books;
+use allod_finance::Books;
 use allod_protocol::{
     model::id::RelationshipId,
     step::{

@@ -14,12 +14,10 @@ use allod_app::{
     index::with_index,
     server::{Api, Reply},
 };
-use allod_core::{
-    failure::NodeRefusal,
-    finance::{
-        Books,
-        corrections::{Change, Correction, Corrections, Said},
-    },
+use allod_core::failure::NodeRefusal;
+use allod_finance::{
+    Books,
+    corrections::{Change, Correction, Corrections, Said},
 };
 pub use allod_formats::import::mail::short_key;
 use allod_formats::{

@@ -6,7 +6,7 @@
 //! | `corner-shop` | what the person typed |
 //! | `c-…_peer` | what the person typed about a peer |
 //! | `corner-shop.fr` | what the mail of one sender shows |
-//! | `corner-shop_1798286400000` | one correction; see [`allod_core::finance::corrections`] |
+//! | `corner-shop_1798286400000` | one correction; see [`allod_finance::corrections`] |
 //! | `corner-shop_merged`, `corner-shop_removed` | the corrections of an older Allod |
 
 use std::{collections::BTreeMap, sync::Arc};
@@ -16,10 +16,8 @@ use allod_app::server::{
     Api, Reply,
     input::{field_path, path, read_kind},
 };
-use allod_core::{
-    failure::{Failure, NodeRefusal},
-    finance::corrections::MARKS,
-};
+use allod_core::failure::{Failure, NodeRefusal};
+use allod_finance::corrections::MARKS;
 use allod_formats::{
     import::mail::{Sender, key},
     json,

@@ -10,10 +10,8 @@ use allod_app::{
     books::books,
     server::{Api, Reply},
 };
-use allod_core::{
-    failure::NodeRefusal,
-    finance::{Books, corrections::Change},
-};
+use allod_core::failure::NodeRefusal;
+use allod_finance::{Books, corrections::Change};
 use allod_formats::payee::{
     Payee,
     category::{OTHER, TRANSFERS},

@@ -7,11 +7,9 @@ use allod_app::{
     index::with_index,
     server::{Api, Reply},
 };
-use allod_core::{
-    finance::{Books, contracts::Contract},
-    index::Index,
-};
+use allod_finance::{Books, contracts::Contract};
 use allod_messages::insights::{contract_json, figures::label, written};
+use allod_search::Index;
 use itertools::Itertools;
 
 use super::names;

@@ -8,7 +8,7 @@ use allod_app::{
     index::with_index,
     server::{Api, Reply},
 };
-use allod_core::finance::{
+use allod_finance::{
     row::Row,
     sums::{Step, Total, Totals},
 };

@@ -10,10 +10,8 @@ use allod_app::{
     index::with_index,
     server::{Api, Reply, rows::fingerprint},
 };
-use allod_core::{
-    failure::NodeRefusal,
-    finance::{Books, contracts::Contract, days_between},
-};
+use allod_core::failure::NodeRefusal;
+use allod_finance::{Books, contracts::Contract, days_between};
 use allod_formats::text::plain;
 use allod_protocol::model::{path::Kind, value::Value};
 use itertools::Itertools;

@@ -10,14 +10,12 @@ use allod_app::{
     books::books,
     server::{Api, Reply, Routes, bad_parameter},
 };
-use allod_core::{
-    failure::NodeRefusal,
-    finance::{
-        Books,
-        readings::Usage,
-        shifted,
-        sums::{Filter, Flow, Group, INCOME, REFUNDS, Step, Total, Totals},
-    },
+use allod_core::failure::NodeRefusal;
+use allod_finance::{
+    Books,
+    readings::Usage,
+    shifted,
+    sums::{Filter, Flow, Group, INCOME, REFUNDS, Step, Total, Totals},
 };
 use allod_messages::insights::written;
 use jiff::civil::Date;

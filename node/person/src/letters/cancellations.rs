@@ -11,10 +11,8 @@ use allod_app::{
     records::sender::sender,
     server::{Api, Reply},
 };
-use allod_core::{
-    country,
-    finance::{Books, Payment, contracts::Contract, days_between},
-};
+use allod_core::country;
+use allod_finance::{Books, Payment, contracts::Contract, days_between};
 use allod_messages::{
     insights::written,
     letters::{contracts, refusal::LetterRefusal, standing},

@@ -119,7 +119,7 @@ fn the_clock_starts_at_receipt_or_three_days_after_posting_and_says_which() {
         assert_eq!(
             (
                 standing.due,
-                &*standing.counted_from,
+                standing.counted_from.as_str(),
                 standing.state.as_str()
             ),
             (day(due), from, "waiting")

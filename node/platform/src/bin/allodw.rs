@@ -11,6 +11,7 @@ use std::{
     ffi::OsString,
     fs::File,
     io,
+    path::Path,
     process::{ExitCode, Stdio},
     thread::sleep,
     time::Duration,
@@ -19,11 +20,11 @@ use std::{
 const PAUSE: Duration = Duration::from_millis(100);
 
 fn main() -> ExitCode {
-    let words: Vec<OsString> = env::args_os().skip(1).collect();
+    let arguments: Vec<OsString> = env::args_os().skip(1).collect();
     // Nobody waits for the other commands, and a node's log would pile up here.
-    let is_awaited = words.first().is_none_or(|verb| verb == "open");
+    let is_awaited = arguments.first().is_none_or(|verb| verb == "open");
     let (code, why) =
-        run(&words, is_awaited).unwrap_or_else(|error| (1, format!("allod: {error}")));
+        run(&arguments, is_awaited).unwrap_or_else(|error| (1, format!("allod: {error}")));
     if code != 0 && is_awaited {
         #[cfg(windows)]
         allod_platform::desktop::show_failure(why.trim());
@@ -34,33 +35,25 @@ fn main() -> ExitCode {
 }
 
 /// Returns the exit code, and the errors if they are wanted.
-fn run(words: &[OsString], wants_errors: bool) -> io::Result<(u8, String)> {
+fn run(arguments: &[OsString], wants_errors: bool) -> io::Result<(u8, String)> {
     let program = env::current_exe()?
         .with_file_name("allod")
         .with_extension(env::consts::EXE_EXTENSION);
-    let mut command = allod_platform::process::detached(&program);
-    command
-        .args(words)
+
+    let stderr = if wants_errors {
+        Stdio::piped()
+    } else {
+        Stdio::null()
+    };
+    let output = allod_platform::process::detached(&program)
+        .args(arguments)
         .stdin(Stdio::null())
-        .stdout(Stdio::null());
-    let output = command
-        .stderr(if wants_errors {
-            Stdio::piped()
-        } else {
-            Stdio::null()
-        })
+        .stdout(Stdio::null())
+        .stderr(stderr)
         .output()?;
 
-    if cfg!(windows) && words == ["stop"] {
-        // The installer goes on to replace the program, which can't be opened for writing while a
-        // process runs it.
-        let _ = (0..100).find(|_| {
-            File::options()
-                .write(true)
-                .open(&program)
-                .inspect_err(|_| sleep(PAUSE))
-                .is_ok()
-        });
+    if cfg!(windows) && arguments == ["stop"] {
+        wait_until_writable(&program);
     }
 
     let code = output
@@ -69,4 +62,15 @@ fn run(words: &[OsString], wants_errors: bool) -> io::Result<(u8, String)> {
         .and_then(|code| code.try_into().ok())
         .unwrap_or(1);
     Ok((code, String::from_utf8_lossy(&output.stderr).into_owned()))
+}
+
+/// Waits up to ten seconds. After `stop` the installer replaces the program, which can't be opened
+/// for writing while a process runs it.
+fn wait_until_writable(program: &Path) {
+    for _ in 0..100 {
+        if File::options().write(true).open(program).is_ok() {
+            return;
+        }
+        sleep(PAUSE);
+    }
 }

@@ -4,7 +4,8 @@ use std::net::SocketAddr;
 
 use crate::home::own_user;
 
-pub fn is_owner(theirs: SocketAddr, ours: SocketAddr) -> bool {
-    super::table::owner("/proc/net/", theirs, ours)
+/// Whether this user or root owns the socket at `remote` that is connected to `local`.
+pub fn is_owner(remote: SocketAddr, local: SocketAddr) -> bool {
+    super::table::owner("/proc/net/", remote, local)
         .is_some_and(|user| user == 0 || user.to_string() == own_user().0)
 }

@@ -2,6 +2,7 @@
 
 use std::net::SocketAddr;
 
-pub fn is_owner(theirs: SocketAddr, ours: SocketAddr) -> bool {
-    crate::lsof::has_connection(theirs, ours)
+/// Whether this user owns the socket at `remote` that is connected to `local`.
+pub fn is_owner(remote: SocketAddr, local: SocketAddr) -> bool {
+    crate::lsof::has_connection(remote, local)
 }

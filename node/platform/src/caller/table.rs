@@ -16,26 +16,31 @@ const TRIES: usize = 3;
 /// The user id of the socket that is connected from `from` to `to`. The tables' paths begin with
 /// `folder`.
 pub fn owner(folder: &str, from: SocketAddr, to: SocketAddr) -> Option<u32> {
-    let mut tables = TABLES
-        .iter()
-        .skip(usize::from(from.is_ipv6()))
-        .cycle()
-        .take(TRIES * TABLES.len());
-    tables.find_map(|table| {
-        let mut lines = BufReader::new(File::open(format!("{folder}{table}")).ok()?)
-            .lines()
-            .map_while(Result::ok);
-        lines.find_map(|line| user_of(&line, from, to))
-    })
+    // An IPv4 connection may be listed in either table, and an IPv6 one only in `tcp6`.
+    let tables = if from.is_ipv6() {
+        &TABLES[1..]
+    } else {
+        &TABLES[..]
+    };
+    for table in tables.iter().cycle().take(TRIES * TABLES.len()) {
+        let Ok(file) = File::open(format!("{folder}{table}")) else {
+            continue;
+        };
+        let mut lines = BufReader::new(file).lines().map_while(Result::ok);
+        if let Some(user) = lines.find_map(|line| user_of(&line, from, to)) {
+            return Some(user);
+        }
+    }
+    None
 }
 
 /// The owner of the socket in this line, if it is connected from `from` to `to`.
 fn user_of(line: &str, from: SocketAddr, to: SocketAddr) -> Option<u32> {
     let mut columns = line.split_whitespace().skip(1);
-    let is_it = address(columns.next()?)? == from
+    let is_match = address(columns.next()?)? == from
         && address(columns.next()?)? == to
         && columns.next()? == ESTABLISHED;
-    if !is_it {
+    if !is_match {
         return None;
     }
     columns.nth(3)?.parse().ok()
@@ -46,11 +51,8 @@ fn address(text: &str) -> Option<SocketAddr> {
     let (words, port) = text.split_once(':')?;
     let mut bytes = Vec::new();
     for start in (0..words.len()).step_by(8) {
-        bytes.extend(
-            u32::from_str_radix(words.get(start..start + 8)?, 16)
-                .ok()?
-                .to_ne_bytes(),
-        );
+        let word = u32::from_str_radix(words.get(start..start + 8)?, 16).ok()?;
+        bytes.extend(word.to_ne_bytes());
     }
 
     let ip = match <[u8; 4]>::try_from(bytes) {

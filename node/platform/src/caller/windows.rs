@@ -30,22 +30,24 @@ use crate::win32;
 /// Where Wine shows the tables of the Linux under it.
 const UNDER_WINE: &str = r"\\?\unix\proc\net\";
 
-pub fn is_owner(theirs: SocketAddr, ours: SocketAddr) -> bool {
+/// Whether this user owns the socket at `remote` that is connected to `local`.
+pub fn is_owner(remote: SocketAddr, local: SocketAddr) -> bool {
     if is_wine() {
         // The browser is a program of Linux, for which Wine has no process. Both ends must be one
         // user's there.
-        let caller = table::owner(UNDER_WINE, theirs, ours);
-        return caller.is_some() && caller == table::owner(UNDER_WINE, ours, theirs);
+        let caller = table::owner(UNDER_WINE, remote, local);
+        return caller.is_some() && caller == table::owner(UNDER_WINE, local, remote);
     }
-    is_own_process(theirs, ours)
+    is_own_process(remote, local)
 }
 
-fn is_own_process(theirs: SocketAddr, ours: SocketAddr) -> bool {
-    let Some(id) = process_of(theirs, ours) else {
+fn is_own_process(remote: SocketAddr, local: SocketAddr) -> bool {
+    let Some(id) = process_of(remote, local) else {
         return false;
     };
     // SAFETY: the call takes no pointer, and the new handle is ours.
-    let process = unsafe { win32::owned(OpenProcess(PROCESS_QUERY_LIMITED_INFORMATION, 0, id)) };
+    let process =
+        unsafe { win32::own_handle(OpenProcess(PROCESS_QUERY_LIMITED_INFORMATION, 0, id)) };
     process
         .and_then(|process| win32::user_of(process.as_raw_handle()))
         .is_ok_and(|user| user == win32::own_sid())
@@ -53,39 +55,34 @@ fn is_own_process(theirs: SocketAddr, ours: SocketAddr) -> bool {
 
 /// The process whose socket is connected from `from` to `to`.
 fn process_of(from: SocketAddr, to: SocketAddr) -> Option<u32> {
-    let end = |ip: IpAddr, port: u32| SocketAddr::new(ip.to_canonical(), u16::from_be(port as u16));
-    // SAFETY: these are the types of the rows in those tables.
-    let (four, six) = unsafe {
-        (
-            rows::<MIB_TCPROW_OWNER_PID>(AF_INET),
-            rows::<MIB_TCP6ROW_OWNER_PID>(AF_INET6),
-        )
+    let socket =
+        |ip: IpAddr, port: u32| SocketAddr::new(ip.to_canonical(), u16::from_be(port as u16));
+    let is_match = |local: SocketAddr, remote: SocketAddr, state: u32| {
+        local == from && remote == to && state == MIB_TCP_STATE_ESTAB.cast_unsigned()
     };
-    let four = four.iter().map(|row| {
-        let local = row.dwLocalAddr.to_ne_bytes().into();
-        let remote = row.dwRemoteAddr.to_ne_bytes().into();
-        (
-            end(local, row.dwLocalPort),
-            end(remote, row.dwRemotePort),
-            row.dwState,
-            row.dwOwningPid,
-        )
-    });
+    // SAFETY: this is the type of the rows in that table.
+    let ipv4_rows = unsafe { rows::<MIB_TCPROW_OWNER_PID>(AF_INET) };
+    // SAFETY: this is the type of the rows in that table.
+    let ipv6_rows = unsafe { rows::<MIB_TCP6ROW_OWNER_PID>(AF_INET6) };
 
-    let six = six.iter().map(|row| {
-        let local = row.ucLocalAddr.into();
-        let remote = row.ucRemoteAddr.into();
-        (
-            end(local, row.dwLocalPort),
-            end(remote, row.dwRemotePort),
-            row.dwState,
-            row.dwOwningPid,
-        )
-    });
-    let wanted = (from, to, MIB_TCP_STATE_ESTAB.cast_unsigned());
-    four.chain(six)
-        .find(|(local, remote, state, _)| (*local, *remote, *state) == wanted)
-        .map(|(.., process)| process)
+    for row in ipv4_rows {
+        let local = socket(IpAddr::from(row.dwLocalAddr.to_ne_bytes()), row.dwLocalPort);
+        let remote = socket(
+            IpAddr::from(row.dwRemoteAddr.to_ne_bytes()),
+            row.dwRemotePort,
+        );
+        if is_match(local, remote, row.dwState) {
+            return Some(row.dwOwningPid);
+        }
+    }
+    for row in ipv6_rows {
+        let local = socket(IpAddr::from(row.ucLocalAddr), row.dwLocalPort);
+        let remote = socket(IpAddr::from(row.ucRemoteAddr), row.dwRemotePort);
+        if is_match(local, remote, row.dwState) {
+            return Some(row.dwOwningPid);
+        }
+    }
+    None
 }
 
 /// The rows of a family's table, or none if it can't be read.
@@ -98,14 +95,24 @@ unsafe fn rows<Row: Copy>(family: u16) -> Vec<Row> {
     for _ in 0..8 {
         let mut buffer = vec![0_u32; size_bytes as usize / 2];
         size_bytes = size_of_val(&buffer[..]) as u32;
-        let at = buffer.as_mut_ptr();
+        let table = buffer.as_mut_ptr();
         let class = TCP_TABLE_OWNER_PID_ALL;
 
         // SAFETY: the buffer has this size. After a success it holds a count and so many rows, all
         // aligned as `u32`.
         unsafe {
-            match GetExtendedTcpTable(at.cast(), &raw mut size_bytes, 0, family.into(), class, 0) {
-                0 => return slice::from_raw_parts(at.add(1).cast::<Row>(), *at as usize).to_vec(),
+            match GetExtendedTcpTable(
+                table.cast(),
+                &raw mut size_bytes,
+                0,
+                family.into(),
+                class,
+                0,
+            ) {
+                0 => {
+                    return slice::from_raw_parts(table.add(1).cast::<Row>(), *table as usize)
+                        .to_vec();
+                }
                 ERROR_INSUFFICIENT_BUFFER => {}
                 _ => break,
             }

@@ -50,13 +50,13 @@ impl Autostart {
     /// The entry that this home has, or would get. Homes other than the default one are
     /// distinguished by their `node` id.
     #[must_use]
-    pub fn of(home: &Path, node: &str) -> Option<Self> {
+    pub fn for_home(home: &Path, node: &str) -> Option<Self> {
         let name = if is_usual(home) {
             "allod".to_owned()
         } else {
             format!("allod-{node}")
         };
-        let (manager, file) = system::place(&name)?;
+        let (manager, file) = system::locate(&name)?;
         Some(Self {
             manager,
             file,
@@ -70,9 +70,10 @@ impl Autostart {
     /// desktop, if none exists yet.
     #[must_use]
     pub fn on_desktop(home: &Path) -> Option<Self> {
-        (is_usual(home) && super::has_display())
-            .then(|| Self::of(home, ""))?
-            .filter(|entry| !entry.is_installed())
+        if !is_usual(home) || !super::has_display() {
+            return None;
+        }
+        Self::for_home(home, "").filter(|entry| !entry.is_installed())
     }
 
     /// Whether the entry exists.
@@ -99,10 +100,10 @@ impl Autostart {
             return system::start(self);
         }
 
-        let words = self.command(passphrase_file)?;
-        let mut command = crate::process::detached(&words[0]);
+        let arguments = self.command(passphrase_file)?;
+        let mut command = crate::process::detached(&arguments[0]);
         command
-            .args(&words[1..])
+            .args(&arguments[1..])
             .stdin(Stdio::null())
             .stdout(Stdio::null())
             .stderr(Stdio::null());
@@ -114,19 +115,20 @@ impl Autostart {
         system::remove(self)
     }
 
+    /// The command line that starts the node, beginning with the program.
     fn command(&self, passphrase_file: Option<&Path>) -> io::Result<Vec<String>> {
-        let mut words = vec![
+        let mut arguments = vec![
             shown(&std::env::current_exe()?),
             "--home".into(),
             shown(&self.home),
             "run".into(),
         ];
         match passphrase_file {
-            _ if self.stands_by => words.push("--standby".into()),
-            Some(file) => words.extend(["--passphrase-file".into(), shown(file)]),
-            None => words.push("--locked".into()),
+            _ if self.stands_by => arguments.push("--standby".into()),
+            Some(file) => arguments.extend(["--passphrase-file".into(), shown(file)]),
+            None => arguments.push("--locked".into()),
         }
-        Ok(words)
+        Ok(arguments)
     }
 }
 

@@ -17,17 +17,19 @@ const DIALOG_SECONDS: u64 = 60;
 const SERVICE: &str = "org.freedesktop.Notifications";
 const ANSWER_WITHIN: Duration = Duration::from_secs(10);
 
-/// Without this check the D-Bus library would try to start a bus.
+/// Whether the session has a message bus. Without this check the D-Bus library would try to start
+/// one.
 pub fn has_services() -> bool {
     std::env::var_os("DBUS_SESSION_BUS_ADDRESS").is_some()
         || std::env::var_os("XDG_RUNTIME_DIR")
             .is_some_and(|folder| std::path::Path::new(&folder).join("bus").exists())
 }
 
+/// Opens a link in a browser, and returns whether one was started.
 pub fn browse(link: &str) -> bool {
     if std::env::var_os("NOTIFY_SOCKET").is_some() {
         // A child of the service would inherit its hardening, under which no browser runs.
-        let order = [
+        let arguments = [
             "--user",
             "--quiet",
             "--collect",
@@ -35,11 +37,10 @@ pub fn browse(link: &str) -> bool {
             "xdg-open",
             link,
         ];
-        if std::process::Command::new("systemd-run")
-            .args(order)
-            .status()
-            .is_ok_and(|status| status.success())
-        {
+        let status = std::process::Command::new("systemd-run")
+            .args(arguments)
+            .status();
+        if status.is_ok_and(|status| status.success()) {
             return true;
         }
     }
@@ -56,7 +57,7 @@ fn attributes(node: &str) -> HashMap<&str, &str> {
     HashMap::from([("application", "allod"), ("node", node)])
 }
 
-pub fn remember(node: &str, secret: &[u8]) -> Result<(), KeyringError> {
+pub fn store_secret(node: &str, secret: &[u8]) -> Result<(), KeyringError> {
     let keyring = keyring()?;
     let collection = keyring.get_default_collection()?;
     collection.ensure_unlocked()?;
@@ -65,17 +66,17 @@ pub fn remember(node: &str, secret: &[u8]) -> Result<(), KeyringError> {
         .map(drop)
 }
 
-pub fn forget(node: &str) -> Result<(), KeyringError> {
+pub fn delete_secret(node: &str) -> Result<(), KeyringError> {
     let keyring = keyring()?;
     let found = keyring.search_items(attributes(node))?;
-    found
-        .unlocked
-        .iter()
-        .chain(&found.locked)
-        .try_for_each(|item| item.ensure_unlocked().and_then(|()| item.delete()))
+    for item in found.unlocked.iter().chain(&found.locked) {
+        item.ensure_unlocked()?;
+        item.delete()?;
+    }
+    Ok(())
 }
 
-pub fn recall(node: &str) -> Result<Vec<u8>, KeyringError> {
+pub fn load_secret(node: &str) -> Result<Vec<u8>, KeyringError> {
     let keyring = keyring()?;
     let found = keyring.search_items(attributes(node))?;
     let item = found
@@ -87,12 +88,14 @@ pub fn recall(node: &str) -> Result<Vec<u8>, KeyringError> {
     item.get_secret()
 }
 
+/// A notification that is shown, with the connection on which its click arrives.
 pub struct Popup {
     bus: Connection,
     id: u32,
 }
 
 impl Popup {
+    /// Shows a notification, which can be clicked if it has an `action`.
     pub fn new(title: &str, line: &str, action: Option<&str>) -> Option<Self> {
         let bus = Connection::new_session().ok()?;
         bus.add_match_no_cb(&format!(
@@ -102,10 +105,10 @@ impl Popup {
 
         // The title is plain text, and the line is markup.
         let line = super::escaped(line);
-        let actions: Vec<&str> = action
-            .into_iter()
-            .flat_map(|label| ["default", label])
-            .collect();
+        let actions = match action {
+            Some(label) => vec!["default", label],
+            None => Vec::new(),
+        };
         let arguments = (
             "Allod",
             0_u32,
@@ -124,18 +127,18 @@ impl Popup {
         Some(Self { bus, id })
     }
 
+    /// Blocks until the notification is clicked or closed, or the time is up.
     pub fn is_clicked(&self, within: Duration) -> bool {
-        let shown = Instant::now();
+        let began = Instant::now();
         let channel = self.bus.channel();
-        while let Some(left) = within.checked_sub(shown.elapsed())
-            && let Ok(signal) = channel.blocking_pop_message(left)
+        while let Some(remaining) = within.checked_sub(began.elapsed())
+            && let Ok(signal) = channel.blocking_pop_message(remaining)
         {
-            match signal
+            let own_signal = signal
                 .as_ref()
-                .filter(|signal| signal.get1() == Some(self.id))
-                .and_then(dbus::Message::member)
-                .as_deref()
-            {
+                .filter(|signal| signal.get1() == Some(self.id));
+            let member = own_signal.and_then(dbus::Message::member);
+            match member.as_deref() {
                 Some("ActionInvoked") => return true,
                 Some("NotificationClosed") => break,
                 _ => {}

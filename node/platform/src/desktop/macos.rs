@@ -28,43 +28,40 @@ pub fn has_services() -> bool {
     super::has_display()
 }
 
+/// Opens a link in a browser that finds names under `.localhost`, and returns whether one was
+/// started.
 pub fn browse(link: &str) -> bool {
-    let version = Command::new("/usr/bin/sw_vers")
-        .arg("-productVersion")
-        .output()
-        .ok();
-    let major = version.and_then(|told| {
-        String::from_utf8(told.stdout)
-            .ok()?
-            .trim()
-            .split('.')
-            .next()?
-            .parse()
-            .ok()
-    });
-    let may_be_safari = major.is_some_and(|major: u32| major >= SAFARI_FROM);
-    may_be_safari && open::that(link).is_ok()
-        || BROWSERS
-            .iter()
-            .any(|browser| open::with(link, *browser).is_ok())
+    let may_be_safari = system_version().is_some_and(|major| major >= SAFARI_FROM);
+    if may_be_safari && open::that(link).is_ok() {
+        return true;
+    }
+    BROWSERS
+        .iter()
+        .any(|browser| open::with(link, *browser).is_ok())
 }
 
-pub fn remember(node: &str, secret: &[u8]) -> Result<(), KeyringError> {
+/// The major version of macOS.
+fn system_version() -> Option<u32> {
+    let output = Command::new("/usr/bin/sw_vers")
+        .arg("-productVersion")
+        .output()
+        .ok()?;
+    let version = String::from_utf8(output.stdout).ok()?;
+    version.trim().split('.').next()?.parse().ok()
+}
+
+pub fn store_secret(node: &str, secret: &[u8]) -> Result<(), KeyringError> {
     passwords::set_generic_password(SERVICE, node, secret)
 }
 
-pub fn forget(node: &str) -> Result<(), KeyringError> {
-    let removed = passwords::delete_generic_password(SERVICE, node);
-    removed.or_else(|error| {
-        if error.code() == NOT_FOUND {
-            Ok(())
-        } else {
-            Err(error)
-        }
-    })
+pub fn delete_secret(node: &str) -> Result<(), KeyringError> {
+    match passwords::delete_generic_password(SERVICE, node) {
+        Err(error) if error.code() == NOT_FOUND => Ok(()),
+        result => result,
+    }
 }
 
-pub fn recall(node: &str) -> Result<Vec<u8>, KeyringError> {
+pub fn load_secret(node: &str) -> Result<Vec<u8>, KeyringError> {
     passwords::get_generic_password(SERVICE, node)
 }
 
@@ -81,12 +78,14 @@ impl Popup {
             .stderr(Stdio::null())
             .spawn()
             .ok()?;
+
         let script = super::apple_script(title, line);
         let written = child
             .stdin
             .take()
             .is_some_and(|mut input| input.write_all(script.as_bytes()).is_ok());
-        (child.wait().is_ok_and(|status| status.success()) && written).then_some(Self)
+        let has_succeeded = child.wait().is_ok_and(|status| status.success());
+        (has_succeeded && written).then_some(Self)
     }
 
     pub fn is_clicked(&self, _within: Duration) -> bool {

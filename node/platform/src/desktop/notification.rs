@@ -14,9 +14,10 @@ impl Notification {
     /// desktop does not accept it.
     #[must_use]
     pub fn show(title: &str, line: &str, action: Option<&str>) -> Option<Self> {
-        super::has_services()
-            .then(|| system::Popup::new(title, line, action))?
-            .map(Self)
+        if !super::has_services() {
+            return None;
+        }
+        system::Popup::new(title, line, action).map(Self)
     }
 
     /// Blocks until the notification is clicked or closed, for a day at most. macOS tells no click.

@@ -16,6 +16,7 @@ pub fn has_services() -> bool {
     super::has_display()
 }
 
+/// Opens a link in the default browser, and returns whether one was started.
 pub fn browse(link: &str) -> bool {
     super::has_display() && open::that_detached(link).is_ok()
 }
@@ -34,27 +35,25 @@ pub fn show_failure(text: &str) {
     };
 }
 
-/// By default a credential is copied to the user's other computers, which the home is not.
+/// The credential of a node. It is local, since by default it is copied to the user's other
+/// computers, which the home is not.
 fn entry(node: &str) -> Result<Entry, KeyringError> {
-    windows_native_keyring_store::Store::new()?.build(
-        NAME,
-        node,
-        Some(&HashMap::from([("persistence", "Local")])),
-    )
+    let modifiers = HashMap::from([("persistence", "Local")]);
+    windows_native_keyring_store::Store::new()?.build(NAME, node, Some(&modifiers))
 }
 
-pub fn remember(node: &str, secret: &[u8]) -> Result<(), KeyringError> {
+pub fn store_secret(node: &str, secret: &[u8]) -> Result<(), KeyringError> {
     entry(node)?.set_secret(secret)
 }
 
-pub fn forget(node: &str) -> Result<(), KeyringError> {
+pub fn delete_secret(node: &str) -> Result<(), KeyringError> {
     match entry(node)?.delete_credential() {
         Err(KeyringError::NoEntry) => Ok(()),
         removed => removed,
     }
 }
 
-pub fn recall(node: &str) -> Result<Vec<u8>, KeyringError> {
+pub fn load_secret(node: &str) -> Result<Vec<u8>, KeyringError> {
     entry(node)?.get_secret()
 }
 
@@ -62,12 +61,14 @@ pub fn recall(node: &str) -> Result<Vec<u8>, KeyringError> {
 pub struct Popup(mpsc::Receiver<bool>);
 
 impl Popup {
+    /// Shows a toast, which can always be clicked.
     pub fn new(title: &str, line: &str, _action: Option<&str>) -> Option<Self> {
         // Windows drops the toasts of a program that has not told it a name.
         let key = windows_registry::CURRENT_USER
             .create(format!(r"Software\Classes\AppUserModelId\{NAME}"))
             .ok()?;
         key.set_string("DisplayName", NAME).ok()?;
+
         let (clicked, outcome) = mpsc::channel();
         let closed = clicked.clone();
         let toast = Toast::new(NAME)
@@ -88,6 +89,7 @@ impl Popup {
         toast.show().ok().map(|()| Self(outcome))
     }
 
+    /// Blocks until the toast is clicked or dismissed, or the time is up.
     pub fn is_clicked(&self, within: Duration) -> bool {
         self.0.recv_timeout(within).unwrap_or(false)
     }

@@ -13,23 +13,23 @@ pub fn free_and_whole_bytes(dir: &Path) -> Option<(u64, u64)> {
     rustix::fs::statvfs(dir).ok().map(in_bytes)
 }
 
-fn in_bytes(told: StatVfs) -> (u64, u64) {
+fn in_bytes(stats: StatVfs) -> (u64, u64) {
     // `f_bfree` would include the 5% that some file systems keep for root.
-    (
-        told.f_bavail.saturating_mul(told.f_frsize),
-        told.f_blocks.saturating_mul(told.f_frsize),
-    )
+    let free = stats.f_bavail.saturating_mul(stats.f_frsize);
+    let whole = stats.f_blocks.saturating_mul(stats.f_frsize);
+    (free, whole)
 }
 
-pub fn number(dir: &Path) -> Option<u64> {
-    dir.metadata().map(|about| about.dev()).ok()
+pub fn device_id(dir: &Path) -> Option<u64> {
+    dir.metadata().map(|metadata| metadata.dev()).ok()
 }
 
 #[cfg(not(target_os = "macos"))]
 pub fn allocate(file: &File, offset_bytes: u64, size_bytes: u64) -> io::Result<()> {
+    let flags = rustix::fs::FallocateFlags::empty();
     Ok(rustix::fs::fallocate(
         file,
-        rustix::fs::FallocateFlags::empty(),
+        flags,
         offset_bytes,
         size_bytes,
     )?)
@@ -39,33 +39,25 @@ pub fn allocate(file: &File, offset_bytes: u64, size_bytes: u64) -> io::Result<(
 #[cfg(target_os = "macos")]
 #[expect(unsafe_code, reason = "the standard library takes no space in advance")]
 pub fn allocate(file: &File, offset_bytes: u64, size_bytes: u64) -> io::Result<()> {
-    let fst_flags = libc::F_ALLOCATEALL;
-    let fst_posmode = libc::F_PEOFPOSMODE;
-    let fst_length = size_bytes.cast_signed();
-    let mut wanted = libc::fstore_t {
-        fst_flags,
-        fst_posmode,
+    let mut request = libc::fstore_t {
+        fst_flags: libc::F_ALLOCATEALL,
+        fst_posmode: libc::F_PEOFPOSMODE,
         fst_offset: 0,
-        fst_length,
+        fst_length: size_bytes.cast_signed(),
         fst_bytesalloc: 0,
     };
 
-    // SAFETY: the descriptor is open, and `wanted` outlives the call.
-    if unsafe {
-        libc::fcntl(
-            std::os::fd::AsRawFd::as_raw_fd(file),
-            libc::F_PREALLOCATE,
-            &raw mut wanted,
-        )
-    } == -1
-    {
+    let descriptor = std::os::fd::AsRawFd::as_raw_fd(file);
+    // SAFETY: the descriptor is open, and `request` outlives the call.
+    let returned = unsafe { libc::fcntl(descriptor, libc::F_PREALLOCATE, &raw mut request) };
+    if returned == -1 {
         return Err(io::Error::last_os_error());
     }
     file.set_len(offset_bytes + size_bytes)
 }
 
-pub fn is_allocated(about: &Metadata) -> bool {
-    about.blocks() * 512 >= about.len()
+pub fn is_allocated(metadata: &Metadata) -> bool {
+    metadata.blocks() * 512 >= metadata.len()
 }
 
 #[cfg(test)]

@@ -31,7 +31,7 @@ pub fn free_and_whole_bytes(dir: &Path) -> Option<(u64, u64)> {
     Some((free, whole))
 }
 
-pub fn number(dir: &Path) -> Option<u64> {
+pub fn device_id(dir: &Path) -> Option<u64> {
     win32::identity(dir).map(|(volume, _)| volume.into()).ok()
 }
 
@@ -40,6 +40,6 @@ pub fn allocate(file: &File, offset_bytes: u64, size_bytes: u64) -> io::Result<(
     file.set_len(offset_bytes + size_bytes)
 }
 
-pub fn is_allocated(about: &Metadata) -> bool {
-    about.file_attributes() & (FILE_ATTRIBUTE_SPARSE_FILE | FILE_ATTRIBUTE_COMPRESSED) == 0
+pub fn is_allocated(metadata: &Metadata) -> bool {
+    metadata.file_attributes() & (FILE_ATTRIBUTE_SPARSE_FILE | FILE_ATTRIBUTE_COMPRESSED) == 0
 }

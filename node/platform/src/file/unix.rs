@@ -13,11 +13,13 @@ pub fn inode(metadata: &fs::Metadata) -> Option<u64> {
     Some(metadata.ino())
 }
 
-pub fn privately(options: &mut OpenOptions) -> &mut OpenOptions {
+/// Makes a new file readable and writable by its owner alone.
+pub fn set_private_mode(options: &mut OpenOptions) -> &mut OpenOptions {
     options.mode(0o600)
 }
 
-pub fn unfollowed(options: &mut OpenOptions) -> &mut OpenOptions {
+/// Makes opening fail on a link, and not wait on a pipe.
+pub fn set_no_follow(options: &mut OpenOptions) -> &mut OpenOptions {
     options.custom_flags(libc::O_NOFOLLOW | libc::O_NONBLOCK)
 }
 
@@ -35,7 +37,8 @@ pub fn shared(path: &Path) -> Option<String> {
 }
 
 pub fn others_can_read(path: &Path) -> bool {
-    path.metadata().is_ok_and(|about| about.mode() & 0o044 != 0)
+    path.metadata()
+        .is_ok_and(|metadata| metadata.mode() & 0o044 != 0)
 }
 
 pub fn command_to_hide(quoted: &str, _is_directory: bool) -> String {
@@ -55,21 +58,29 @@ pub fn sync(file: &File) -> io::Result<()> {
 
 /// Tells whether a file is open for writing, by the links in `/proc`, whose modes show that.
 #[cfg(target_os = "linux")]
-pub fn writers() -> impl Fn(&Path) -> bool {
+pub fn writer_detector() -> impl Fn(&Path) -> bool {
     let entries = |path: std::path::PathBuf| fs::read_dir(path).into_iter().flatten().flatten();
-    let open = entries("/proc".into()).flat_map(|process| entries(process.path().join("fd")));
-    let written = open.filter(|open| open.metadata().is_ok_and(|about| about.mode() & 0o200 != 0));
-    let written =
-        HashSet::<_>::from_iter(written.filter_map(|open| fs::read_link(open.path()).ok()));
+
+    let mut written = HashSet::new();
+    for process in entries("/proc".into()) {
+        for descriptor in entries(process.path().join("fd")) {
+            let is_writable = descriptor
+                .metadata()
+                .is_ok_and(|link| link.mode() & 0o200 != 0);
+            if is_writable && let Ok(target) = fs::read_link(descriptor.path()) {
+                written.insert(target);
+            }
+        }
+    }
     move |file| written.contains(file)
 }
 
 /// Tells whether a file is open for writing.
 #[cfg(target_os = "macos")]
-pub fn writers() -> impl Fn(&Path) -> bool {
+pub fn writer_detector() -> impl Fn(&Path) -> bool {
     let written: HashSet<_> = crate::lsof::written_files();
     move |file| {
         file.metadata()
-            .is_ok_and(|about| written.contains(&(about.dev(), about.ino())))
+            .is_ok_and(|metadata| written.contains(&(metadata.dev(), metadata.ino())))
     }
 }

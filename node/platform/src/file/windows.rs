@@ -40,13 +40,13 @@ pub trait Positioned: FileExt {
     }
 
     fn read_exact_at(&self, buffer: &mut [u8], offset: u64) -> io::Result<()> {
-        whole(buffer.len(), io::ErrorKind::UnexpectedEof, |at| {
+        transfer_all(buffer.len(), io::ErrorKind::UnexpectedEof, |at| {
             self.seek_read(&mut buffer[at..], offset + at as u64)
         })
     }
 
     fn write_all_at(&self, bytes: &[u8], offset: u64) -> io::Result<()> {
-        whole(bytes.len(), io::ErrorKind::WriteZero, |at| {
+        transfer_all(bytes.len(), io::ErrorKind::WriteZero, |at| {
             self.seek_write(&bytes[at..], offset + at as u64)
         })
     }
@@ -54,62 +54,71 @@ pub trait Positioned: FileExt {
 
 impl Positioned for File {}
 
-fn whole(
+/// Calls `transfer` with the count of bytes done, until that is `length`. If a call moves nothing,
+/// the error is of the kind `stalled`.
+fn transfer_all(
     length: usize,
-    short: io::ErrorKind,
-    mut step: impl FnMut(usize) -> io::Result<usize>,
+    stalled: io::ErrorKind,
+    mut transfer: impl FnMut(usize) -> io::Result<usize>,
 ) -> io::Result<()> {
     let mut done = 0;
     while done < length {
-        done += Some(step(done)?).filter(|count| *count > 0).ok_or(short)?;
+        match transfer(done)? {
+            0 => return Err(stalled.into()),
+            count => done += count,
+        }
     }
     Ok(())
 }
 
-pub fn privately(options: &mut OpenOptions) -> &mut OpenOptions {
+/// A new file inherits the rights of its directory, so there is nothing to set.
+pub fn set_private_mode(options: &mut OpenOptions) -> &mut OpenOptions {
     options
 }
 
-pub fn unfollowed(options: &mut OpenOptions) -> &mut OpenOptions {
+pub fn set_no_follow(options: &mut OpenOptions) -> &mut OpenOptions {
     options.custom_flags(FILE_FLAG_OPEN_REPARSE_POINT)
 }
 
-/// A memory stick has no rights, and is written to all the same.
+/// A memory stick has no access rights, and is written to anyway.
 pub fn make_private(_: &File, path: &Path) -> io::Result<()> {
-    let has_none =
-        |error: &io::Error| win32::is_one_of(error, &[ERROR_NOT_SUPPORTED, ERROR_INVALID_FUNCTION]);
-    hide(path, false).or_else(|error| if has_none(&error) { Ok(()) } else { Err(error) })
+    const UNSUPPORTED: [u32; 2] = [ERROR_NOT_SUPPORTED, ERROR_INVALID_FUNCTION];
+    match apply_rights(path, &Descriptor::private()?) {
+        Err(error) if win32::is_one_of(&error, &UNSUPPORTED) => Ok(()),
+        result => result,
+    }
 }
 
 pub fn make_directory_private(dir: &Path) -> io::Result<()> {
-    hide(dir, true)
+    apply_rights(dir, &Descriptor::private_directory()?)
 }
 
-fn hide(path: &Path, is_directory: bool) -> io::Result<()> {
+fn apply_rights(path: &Path, descriptor: &Descriptor) -> io::Result<()> {
     let object = win32::open(path, READ_CONTROL | WRITE_DAC)?;
-    Descriptor::private(is_directory)?.apply(object.as_raw_handle())
+    descriptor.apply(object.as_raw_handle())
 }
 
 pub fn shared(path: &Path) -> Option<String> {
-    let other = other_with(path, u32::MAX)?;
-    Some(
-        GROUPS
-            .iter()
-            .find(|(sid, _)| *sid == other)
-            .map_or(other.clone(), |(_, name)| (*name).to_owned()),
-    )
+    let other = find_other_user_with(path, u32::MAX)?;
+    for (sid, name) in GROUPS {
+        if sid == other {
+            return Some(name.to_owned());
+        }
+    }
+    Some(other)
 }
 
 pub fn others_can_read(path: &Path) -> bool {
-    other_with(path, FILE_READ_DATA | GENERIC_READ | GENERIC_ALL).is_some()
+    find_other_user_with(path, FILE_READ_DATA | GENERIC_READ | GENERIC_ALL).is_some()
 }
 
 /// Somebody else who has one of these rights.
-fn other_with(path: &Path, wanted: u32) -> Option<String> {
-    let allowed =
-        Descriptor::of(&win32::open(path, READ_CONTROL).ok()?).and_then(|found| found.allowed());
+fn find_other_user_with(path: &Path, wanted: u32) -> Option<String> {
+    let object = win32::open(path, READ_CONTROL).ok()?;
+    let allowed = Descriptor::from_object(&object).and_then(|descriptor| descriptor.allowed());
     // If the list can't be read, it is not known to keep anybody out.
     let allowed = allowed.unwrap_or_else(|_| vec![(EVERYONE.to_owned(), u32::MAX)]);
+
     let is_other = |user: &str| user != own_sid() && !TRUSTED.contains(&user);
     allowed
         .into_iter()
@@ -135,7 +144,7 @@ pub fn inode(_: &std::fs::Metadata) -> Option<u64> {
 
 /// Tells whether a file is open for writing. It then can't be opened in a way that excludes
 /// writers.
-pub fn writers() -> impl Fn(&Path) -> bool {
+pub fn writer_detector() -> impl Fn(&Path) -> bool {
     |file| {
         let opened = OpenOptions::new()
             .read(true)

@@ -34,10 +34,11 @@ impl OpenFile {
         Ok(content)
     }
 
+    /// Whether this path leads to this file.
     pub fn is_at(&self, path: &Path) -> io::Result<bool> {
-        let found = self.0.metadata().map_err(io::Error::other)?;
+        let opened = self.0.metadata().map_err(io::Error::other)?;
         let at_path = fs::metadata(path)?;
-        Ok((at_path.dev(), at_path.ino()) == (found.dev(), found.ino()))
+        Ok((at_path.dev(), at_path.ino()) == (opened.dev(), opened.ino()))
     }
 
     /// Returns false if another process has locked it. Some file systems, such as NFS, can't lock
@@ -59,15 +60,18 @@ pub fn lock(path: &Path) -> io::Result<Option<File>> {
 
 /// `~/.local/share`, or `~/Library/Application Support` on macOS.
 pub fn data_folder() -> Option<PathBuf> {
-    Some(
-        etcetera::base_strategy::choose_native_strategy()
-            .ok()?
-            .data_dir(),
-    )
+    let folders = etcetera::base_strategy::choose_native_strategy().ok()?;
+    Some(folders.data_dir())
 }
 
+/// The owner of a directory, unless that is this user.
 pub fn other_owner(dir: &Path) -> io::Result<Option<User>> {
-    Ok(Some(User(fs::metadata(dir)?.uid().to_string())).filter(|owner| *owner != own_user()))
+    let owner = User(fs::metadata(dir)?.uid().to_string());
+    Ok(if owner == own_user() {
+        None
+    } else {
+        Some(owner)
+    })
 }
 
 pub fn create_directory(dir: &Path) -> io::Result<()> {
@@ -88,8 +92,8 @@ pub fn open_nonblocking(path: &Path) -> io::Result<File> {
 
 pub use std::fs::rename;
 
-/// An open file keeps nobody from renaming it here.
-pub fn when_closed<T>(mut call: impl FnMut() -> io::Result<T>) -> io::Result<T> {
+/// Makes the call once, since on Unix an open file can be renamed.
+pub fn retry_while_open<T>(mut call: impl FnMut() -> io::Result<T>) -> io::Result<T> {
     call()
 }
 

@@ -30,7 +30,7 @@ use crate::{
 };
 
 /// How long a rename waits for a reader, such as a virus scanner, to close either file.
-const READERS_AWAITED: Duration = Duration::from_secs(10);
+const READER_TIMEOUT: Duration = Duration::from_secs(10);
 /// The most of a pinned file that is kept in memory.
 const CONTENT_MAX_BYTES: u64 = 16 << 20;
 
@@ -57,11 +57,8 @@ impl OpenFile {
     pub fn with_content(path: &Path) -> io::Result<Self> {
         let found = Self::at(path)?;
         let mut file = File::open(path)?;
-        let mut content = Zeroizing::new(vec![
-            0;
-            file.metadata()?.len().min(CONTENT_MAX_BYTES)
-                as usize
-        ]);
+        let length = file.metadata()?.len().min(CONTENT_MAX_BYTES) as usize;
+        let mut content = Zeroizing::new(vec![0; length]);
         file.read_exact(&mut content)?;
         Ok(Self {
             content: Some(content),
@@ -103,10 +100,9 @@ pub fn data_folder() -> Option<PathBuf> {
 /// What an administrator makes with raised rights belongs to all administrators. The list then says
 /// whose it is.
 pub fn other_owner(dir: &Path) -> io::Result<Option<User>> {
-    let owner = Descriptor::of(&win32::open(dir, READ_CONTROL)?)?.owner()?;
-    Ok(Some(owner)
-        .filter(|owner| owner != win32::own_sid() && owner != ADMINISTRATORS)
-        .map(User))
+    let owner = Descriptor::from_object(&win32::open(dir, READ_CONTROL)?)?.owner()?;
+    let is_ours = owner == win32::own_sid() || owner == ADMINISTRATORS;
+    Ok(if is_ours { None } else { Some(User(owner)) })
 }
 
 #[expect(
@@ -115,7 +111,7 @@ pub fn other_owner(dir: &Path) -> io::Result<Option<User>> {
 )]
 pub fn create_directory(dir: &Path) -> io::Result<()> {
     let name = win32::wide(dir);
-    let private = Descriptor::private(true)?;
+    let private = Descriptor::private_directory()?;
     // SAFETY: the name has a final zero, and both it and the descriptor outlive the call.
     win32::check(unsafe { CreateDirectoryW(name.as_ptr(), &private.attributes()) })
 }
@@ -143,23 +139,23 @@ pub fn open_nonblocking(path: &Path) -> io::Result<File> {
 /// Renames, and flushes the file under its new name. That writes the file system's journal as far
 /// as the rename.
 pub fn rename(from: &Path, to: &Path) -> io::Result<()> {
-    let file = when_closed(|| OpenOptions::new().write(true).open(from))?;
+    let file = retry_while_open(|| OpenOptions::new().write(true).open(from))?;
     if to.is_dir() {
         return Err(io::ErrorKind::IsADirectory.into());
     }
-    when_closed(|| fs::rename(from, to))?;
+    retry_while_open(|| fs::rename(from, to))?;
     file.sync_all()
 }
 
 /// Repeats a call while it fails because somebody has the file open.
-pub fn when_closed<T>(mut call: impl FnMut() -> io::Result<T>) -> io::Result<T> {
+pub fn retry_while_open<T>(mut call: impl FnMut() -> io::Result<T>) -> io::Result<T> {
     let began = Instant::now();
     let is_open = |error: &io::Error| {
         win32::is_one_of(error, &[ERROR_ACCESS_DENIED, ERROR_SHARING_VIOLATION])
     };
     loop {
         match call() {
-            Err(error) if is_open(&error) && began.elapsed() < READERS_AWAITED => {
+            Err(error) if is_open(&error) && began.elapsed() < READER_TIMEOUT => {
                 thread::sleep(Duration::from_millis(20));
             }
             outcome => return outcome,

@@ -38,7 +38,8 @@ impl Listener {
     }
 
     pub async fn accept(&self) -> io::Result<Stream> {
-        Ok(self.0.accept().await?.0)
+        let (stream, _address) = self.0.accept().await?;
+        Ok(stream)
     }
 }
 
@@ -53,24 +54,23 @@ pub fn is_listening(path: &Path) -> bool {
 }
 
 pub fn peer_user(stream: &Stream) -> Option<User> {
-    stream
-        .peer_cred()
-        .ok()
-        .map(|peer| User(peer.uid().to_string()))
+    let peer = stream.peer_cred().ok()?;
+    Some(User(peer.uid().to_string()))
 }
 
 /// An address in Linux's abstract namespace. macOS has none, but a folder for each user's temporary
-/// files, whose path takes half of the room.
-pub fn named(name: &str) -> PathBuf {
-    match cfg!(target_os = "macos") {
-        true => std::env::temp_dir().join(String::from_iter(name.chars().take(38))),
-        false => format!("\0{name}").into(),
+/// files, whose path takes half of [`PATH_MAX_BYTES`].
+pub fn path_for_name(name: &str) -> PathBuf {
+    if cfg!(target_os = "macos") {
+        let short_name: String = name.chars().take(38).collect();
+        std::env::temp_dir().join(short_name)
+    } else {
+        format!("\0{name}").into()
     }
 }
 
-/// It follows no link.
-pub fn file_at(path: &Path) -> Option<Identity> {
-    fs::symlink_metadata(path)
-        .ok()
-        .map(|metadata| (metadata.dev(), metadata.ino()))
+/// The identity of the file at this path. It follows no link.
+pub fn identity_at(path: &Path) -> Option<Identity> {
+    let metadata = fs::symlink_metadata(path).ok()?;
+    Some((metadata.dev(), metadata.ino()))
 }

@@ -50,18 +50,15 @@ pub struct Listener {
 
 impl Listener {
     pub fn bind(path: &Path) -> io::Result<Self> {
-        let listener = Self::bind_named(Path::new(&format!(
-            "{}{}",
-            unused_name().display(),
-            ending(path)?
-        )))?;
+        let name = format!("{}{}", unused_name().display(), pipe_suffix(path)?);
+        let listener = Self::bind_named(Path::new(&name))?;
         replace_file(path, listener.name.as_os_str().as_encoded_bytes())?;
         Ok(listener)
     }
 
     pub fn bind_named(name: &Path) -> io::Result<Self> {
         Ok(Self {
-            waiting: instance(name, true)?.into(),
+            waiting: create_instance(name, true)?.into(),
             name: name.to_owned(),
         })
     }
@@ -69,17 +66,18 @@ impl Listener {
     pub async fn accept(&self) -> io::Result<Stream> {
         let mut waiting = self.waiting.lock().await;
         let connected = waiting.connect().await;
-        let taken = std::mem::replace(&mut *waiting, instance(&self.name, false)?);
+        let taken = std::mem::replace(&mut *waiting, create_instance(&self.name, false)?);
         connected.map(|()| Box::new(taken) as Stream)
     }
 }
 
+/// Creates an instance of a pipe. Creating the first fails if somebody else has the name.
 #[expect(
     unsafe_code,
     reason = "tokio takes a security descriptor only as a pointer"
 )]
-fn instance(name: &Path, is_first: bool) -> io::Result<NamedPipeServer> {
-    let private = Descriptor::private(false)?;
+fn create_instance(name: &Path, is_first: bool) -> io::Result<NamedPipeServer> {
+    let private = Descriptor::private()?;
     let mut options = ServerOptions::new();
     let mut attributes = private.attributes();
     options
@@ -90,7 +88,7 @@ fn instance(name: &Path, is_first: bool) -> io::Result<NamedPipeServer> {
 }
 
 pub async fn connect(path: &Path) -> io::Result<Stream> {
-    open(&name_in(path)?)
+    open(&read_pipe_name(path)?)
 }
 
 pub async fn connect_named(name: &Path) -> io::Result<Stream> {
@@ -108,7 +106,7 @@ pub async fn connect_named(name: &Path) -> io::Result<Stream> {
 /// tokio's options let the server see who calls, but not act as that user.
 fn open(name: &Path) -> io::Result<Stream> {
     match ClientOptions::new().open(name) {
-        Ok(pipe) => of_user(Box::new(pipe), &own_user()),
+        Ok(pipe) => require_owner(Box::new(pipe), &own_user()),
         Err(error) if win32::is_one_of(&error, &[ERROR_PIPE_BUSY]) => {
             Err(io::ErrorKind::WouldBlock.into())
         }
@@ -117,7 +115,7 @@ fn open(name: &Path) -> io::Result<Stream> {
 }
 
 /// Another user's pipe counts as none: the node that had its name has ended.
-fn of_user(pipe: Stream, user: &User) -> io::Result<Stream> {
+fn require_owner(pipe: Stream, user: &User) -> io::Result<Stream> {
     if peer_user(&pipe).as_ref() == Some(user) {
         Ok(pipe)
     } else {
@@ -130,63 +128,62 @@ fn of_user(pipe: Stream, user: &User) -> io::Result<Stream> {
     reason = "the standard library can't ask for a pipe without connecting"
 )]
 pub fn is_listening(path: &Path) -> bool {
-    let Ok(name) = name_in(path).map(win32::wide) else {
+    let Ok(name) = read_pipe_name(path).map(win32::wide) else {
         return false;
     };
     // SAFETY: the name has a final zero, and outlives the call.
-    let waited = win32::check(unsafe { WaitNamedPipeW(name.as_ptr(), 1) });
-    waited.map_or_else(
-        |error| win32::is_one_of(&error, &[ERROR_SEM_TIMEOUT]),
-        |()| true,
-    )
+    match win32::check(unsafe { WaitNamedPipeW(name.as_ptr(), 1) }) {
+        Ok(()) => true,
+        // The pipe exists, but all its instances are busy.
+        Err(error) => win32::is_one_of(&error, &[ERROR_SEM_TIMEOUT]),
+    }
 }
 
 /// The pipe's owner. For a client that is the server's user. Our pipes let in only their owner, so
 /// for a server it is the client's user too.
 pub fn peer_user(stream: &Stream) -> Option<User> {
-    Descriptor::of(&**stream)
-        .and_then(|found| found.owner())
-        .ok()
-        .map(User)
+    let descriptor = Descriptor::from_object(&**stream).ok()?;
+    descriptor.owner().ok().map(User)
 }
 
-pub fn named(name: &str) -> PathBuf {
+pub fn path_for_name(name: &str) -> PathBuf {
     format!("{PIPES}{name}").into()
 }
 
 /// A name for a pipe that nobody can guess.
 pub fn unused_name() -> PathBuf {
     let mut rng = crate::rng();
-    named(&format!(
+    path_for_name(&format!(
         "allod-{:016x}{:016x}",
         rng.next_u64(),
         rng.next_u64()
     ))
 }
 
-pub fn file_at(path: &Path) -> Option<Identity> {
-    name_in(path).ok()
+pub fn identity_at(path: &Path) -> Option<Identity> {
+    read_pipe_name(path).ok()
 }
 
 /// How the pipe of a socket at this path ends. It names the directory, since a copy of a home has
 /// the file too, and its commands must not reach the original.
-fn ending(path: &Path) -> io::Result<String> {
+fn pipe_suffix(path: &Path) -> io::Result<String> {
     let (volume, number) = win32::identity(&path.with_file_name("."))?;
     Ok(format!("-{volume:x}-{number:x}"))
 }
 
-/// Anything but the name of this directory's pipe on this computer is refused.
-fn name_in(path: &Path) -> io::Result<PathBuf> {
+/// Reads the pipe's name from a socket's file. Anything but the name of this directory's pipe on
+/// this computer is refused.
+fn read_pipe_name(path: &Path) -> io::Result<PathBuf> {
     let text = io::read_to_string(open_file(path)?.take(256)).unwrap_or_default();
-    let ending = ending(path)?;
+    let suffix = pipe_suffix(path)?;
     let is_plain = |name: &str| {
         name.bytes()
             .all(|byte| byte.is_ascii_alphanumeric() || byte == b'-')
     };
     let name = text
         .strip_prefix(PIPES)
-        .filter(|name| is_plain(name) && name.ends_with(&ending));
-    name.map(named)
+        .filter(|name| is_plain(name) && name.ends_with(&suffix));
+    name.map(path_for_name)
         .ok_or_else(|| io::ErrorKind::ConnectionRefused.into())
 }
 
@@ -198,7 +195,7 @@ mod tests {
     async fn a_pipe_lets_in_its_owner_alone_and_a_client_talks_to_no_other_users() {
         let name = unused_name();
         let listener = Listener::bind_named(&name).unwrap();
-        let allowed = Descriptor::of(&*listener.waiting.lock().await)
+        let allowed = Descriptor::from_object(&*listener.waiting.lock().await)
             .unwrap()
             .allowed()
             .unwrap();
@@ -206,7 +203,9 @@ mod tests {
             Vec::from_iter(allowed.into_iter().map(|(user, _)| User(user))),
             [own_user()]
         );
-        assert!(of_user(open(&name).unwrap(), &User(win32::LOCAL_SYSTEM.to_owned())).is_err());
+        assert!(
+            require_owner(open(&name).unwrap(), &User(win32::LOCAL_SYSTEM.to_owned())).is_err()
+        );
     }
 
     #[tokio::test]
@@ -229,9 +228,13 @@ mod tests {
             r"C:\notes",
             "",
         ] {
-            std::fs::write(&file, format!("{text}{}", ending(file.path()).unwrap())).unwrap();
+            std::fs::write(
+                &file,
+                format!("{text}{}", pipe_suffix(file.path()).unwrap()),
+            )
+            .unwrap();
             assert_eq!(
-                name_in(file.path()).unwrap_err().kind(),
+                read_pipe_name(file.path()).unwrap_err().kind(),
                 io::ErrorKind::ConnectionRefused,
                 "{text}"
             );

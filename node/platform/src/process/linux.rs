@@ -2,15 +2,16 @@
 
 use std::{fs, io, path::PathBuf};
 
-use super::{check, limit};
+use super::{check, get_limit};
 
+/// Keeps other processes of this user from attaching a debugger or reading this one's memory.
 pub(super) fn refuse_tracing() -> io::Result<()> {
     // SAFETY: it changes nothing but this process's own setting.
     check(unsafe { libc::prctl(libc::PR_SET_DUMPABLE, 0, 0, 0, 0) })
 }
 
 pub fn lock_memory() {
-    if limit(libc::RLIMIT_MEMLOCK).is_ok_and(|limit| limit.rlim_cur == libc::RLIM_INFINITY) {
+    if get_limit(libc::RLIMIT_MEMLOCK).is_ok_and(|limit| limit.rlim_cur == libc::RLIM_INFINITY) {
         // SAFETY: changes how the kernel treats this process's pages, and nothing that Rust sees.
         let _ = unsafe { libc::mlockall(libc::MCL_CURRENT | libc::MCL_FUTURE | libc::MCL_ONFAULT) };
     }
@@ -57,7 +58,8 @@ pub fn emulator() -> Option<PathBuf> {
         .file_name()?
         .as_encoded_bytes()
         .starts_with(b"qemu-");
-    (is_qemu && std::env::current_exe().is_ok_and(|program| program != running)).then_some(running)
+    let is_emulated = is_qemu && std::env::current_exe().is_ok_and(|program| program != running);
+    is_emulated.then_some(running)
 }
 
 #[cfg(test)]

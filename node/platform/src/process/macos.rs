@@ -11,6 +11,7 @@ unsafe extern "C" {
     fn mach_timebase_info(ratio: *mut [u32; 2]) -> libc::c_int;
 }
 
+/// Keeps debuggers from attaching to this process.
 pub(super) fn refuse_tracing() -> io::Result<()> {
     // SAFETY: it changes nothing but this process's own setting.
     check(unsafe { libc::ptrace(libc::PT_DENY_ATTACH, 0, null_mut(), 0) })

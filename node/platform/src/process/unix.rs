@@ -30,32 +30,29 @@ pub fn check(returned: libc::c_int) -> io::Result<()> {
     }
 }
 
-fn limit(resource: Resource) -> io::Result<libc::rlimit> {
+fn get_limit(resource: Resource) -> io::Result<libc::rlimit> {
     let mut limit = libc::rlimit {
         rlim_cur: 0,
         rlim_max: 0,
     };
     // SAFETY: writes to `limit`, which outlives the call.
-    check(unsafe { libc::getrlimit(resource, &raw mut limit) }).map(|()| limit)
+    check(unsafe { libc::getrlimit(resource, &raw mut limit) })?;
+    Ok(limit)
 }
 
 fn set_limit(resource: Resource, soft: u64, hard: u64) -> io::Result<()> {
+    let limit = libc::rlimit {
+        rlim_cur: soft,
+        rlim_max: hard,
+    };
     // SAFETY: reads a limit that outlives the call, and changes only this process's own setting.
-    check(unsafe {
-        libc::setrlimit(
-            resource,
-            &libc::rlimit {
-                rlim_cur: soft,
-                rlim_max: hard,
-            },
-        )
-    })
+    check(unsafe { libc::setrlimit(resource, &raw const limit) })
 }
 
 /// Lowers a limit for good, unless it is lower already.
-pub fn lower_limit(resource: Resource, most: u64) -> io::Result<()> {
-    let most = most.min(limit(resource)?.rlim_cur);
-    set_limit(resource, most, most)
+pub fn lower_limit(resource: Resource, max: u64) -> io::Result<()> {
+    let max = max.min(get_limit(resource)?.rlim_cur);
+    set_limit(resource, max, max)
 }
 
 pub fn prepare() {
@@ -64,7 +61,7 @@ pub fn prepare() {
     // glibc reserves 64 MiB for each thread's arena. Under `ulimit -v` an idle node would use up 1
     // GiB, and abort at the next import.
     #[cfg(all(target_os = "linux", target_env = "gnu"))]
-    if limit(libc::RLIMIT_AS).is_ok_and(|limit| limit.rlim_cur != libc::RLIM_INFINITY) {
+    if get_limit(libc::RLIMIT_AS).is_ok_and(|limit| limit.rlim_cur != libc::RLIM_INFINITY) {
         // SAFETY: sets a limit of the allocator, and changes nothing that Rust sees.
         unsafe { libc::mallopt(libc::M_ARENA_MAX, 2) };
     }
@@ -83,15 +80,19 @@ pub fn allow_files(wanted: u64) -> Option<u64> {
     let libc::rlimit {
         rlim_cur: soft,
         rlim_max: hard,
-    } = limit(libc::RLIMIT_NOFILE).ok()?;
+    } = get_limit(libc::RLIMIT_NOFILE).ok()?;
     let raise = |to: u64| soft >= to || set_limit(libc::RLIMIT_NOFILE, hard.min(to), hard).is_ok();
-    Some(if !raise(wanted) && raise(OPEN_MAX) {
-        hard.min(OPEN_MAX).max(soft)
-    } else {
-        hard
-    })
+
+    if raise(wanted) {
+        return Some(hard);
+    }
+    if raise(OPEN_MAX) {
+        return Some(hard.min(OPEN_MAX).max(soft));
+    }
+    Some(hard)
 }
 
+/// Puts the child in a process group of its own, which the terminal's Ctrl-C does not reach.
 pub fn detach(command: &mut Command) {
     command.process_group(0);
 }

@@ -38,14 +38,15 @@ pub fn prepare() {
         io::stdout().as_raw_handle(),
         io::stderr().as_raw_handle(),
     ];
-    for (number, stream) in streams.into_iter().enumerate() {
+    for (index, stream) in streams.into_iter().enumerate() {
+        let is_output = index > 0;
         let mut mode = 0;
         // SAFETY: a missing stream makes the calls fail, and `mode` outlives them.
         unsafe {
             // A node that `open` starts would keep this pipe open, and its reader would wait for
             // ever.
             SetHandleInformation(stream, HANDLE_FLAG_INHERIT, 0);
-            if number > 0 && GetConsoleMode(stream, &raw mut mode) != 0 {
+            if is_output && GetConsoleMode(stream, &raw mut mode) != 0 {
                 SetConsoleMode(stream, mode | ENABLE_VIRTUAL_TERMINAL_PROCESSING);
             }
         }

@@ -3,6 +3,7 @@
 
 use serde::{Deserialize, Serialize};
 
+/// One mebibyte, in bytes.
 pub const MIB: u64 = 1024 * 1024;
 
 /// The resources that a job may use for one file.
@@ -23,9 +24,11 @@ pub struct Limits {
 /// An amount that grows with the size of the file.
 #[derive(Clone, Copy, Debug)]
 pub struct Allowance {
+    /// The amount for an empty file.
     pub base: u64,
     /// What each MiB of the file adds.
     pub per_mib: u64,
+    /// The amount never exceeds this.
     pub most: u64,
 }
 
@@ -54,6 +57,7 @@ impl Allowance {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Stopped {
+    /// The child exceeded its limit of memory.
     Memory,
     /// The child took too long, or was stuck.
     Time,

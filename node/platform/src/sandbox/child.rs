@@ -38,29 +38,36 @@ const JUMP_BLOCK_BYTES: u32 = 16 * 1024;
 pub fn serve(jobs: &[&Job], name: &str) -> ! {
     // The message of a panic may hold a value.
     std::panic::set_hook(Box::new(|_| ()));
+
     let job = jobs
         .iter()
         .copied()
         .chain([&PROBE])
         .find(|job| job.name == name);
-    let outcome = job.map(|job| std::panic::catch_unwind(|| work(job)));
-    if matches!(outcome, Some(Ok(Err(error))) if error.kind() == io::ErrorKind::OutOfMemory) {
+    if let Some(job) = job
+        && let Ok(Err(error)) = std::panic::catch_unwind(|| work(job))
+        && error.kind() == io::ErrorKind::OutOfMemory
+    {
         let _ = writeln!(io::stderr(), "{OUT_OF_MEMORY} a buffer failed");
     }
     process::exit(1)
 }
 
+/// Confines this process, and then runs the job on each file. It returns only with an error.
 fn work(job: &Job) -> io::Result<()> {
-    let mut socket = system::connection()?;
+    let mut socket = system::open_connection()?;
     let mut memory_bytes = [0; 8];
     socket.read_exact(&mut memory_bytes)?;
+
     let confined = system::confine(u64::from_le_bytes(memory_bytes));
-    socket.write_all(&[if confined.is_ok() {
+    let answer = if confined.is_ok() {
         CONFINED
     } else {
         UNCONFINED
-    }])?;
+    };
+    socket.write_all(&[answer])?;
     confined?;
+
     let socket = RefCell::new(BufWriter::with_capacity(64 * 1024, socket));
     let mut parent = Parent {
         socket,
@@ -79,6 +86,7 @@ fn work(job: &Job) -> io::Result<()> {
 /// A job's connection to the node.
 pub struct Parent {
     socket: RefCell<BufWriter<File>>,
+    /// The JSON of the file's size and the job's parameters.
     order: Vec<u8>,
     size_bytes: Option<u64>,
 }
@@ -86,8 +94,8 @@ pub struct Parent {
 impl Parent {
     /// The parameters that the node sent with this file.
     pub fn order<T: DeserializeOwned>(&self) -> io::Result<T> {
-        let (IgnoredAny, order) = serde_json::from_slice(&self.order)?;
-        Ok(order)
+        let (IgnoredAny, parameters) = serde_json::from_slice(&self.order)?;
+        Ok(parameters)
     }
 
     /// The size of the file. It is `None` for a file that is still arriving, which can only be read
@@ -111,7 +119,8 @@ impl Parent {
     /// All bytes of the file.
     pub fn whole_file(&self) -> io::Result<Vec<u8>> {
         let mut bytes = Vec::with_capacity(self.size_bytes.unwrap_or_default() as usize);
-        self.file().read_to_end(&mut bytes).map(|_| bytes)
+        self.file().read_to_end(&mut bytes)?;
+        Ok(bytes)
     }
 
     /// Sends one frame of the result.
@@ -129,6 +138,7 @@ impl Parent {
         self.socket.borrow_mut().flush()
     }
 
+    /// Waits for the node's next frame, which must be data.
     fn receive(&self) -> io::Result<Vec<u8>> {
         let mut socket = self.socket.borrow_mut();
         socket.flush()?;
@@ -136,7 +146,8 @@ impl Parent {
             return Err(io::ErrorKind::InvalidInput.into());
         };
         let mut bytes = vec![0; length];
-        socket.get_mut().read_exact(&mut bytes).map(|()| bytes)
+        socket.get_mut().read_exact(&mut bytes)?;
+        Ok(bytes)
     }
 }
 
@@ -150,36 +161,45 @@ struct Remote<'p> {
     block_bytes: u32,
 }
 
+impl Remote<'_> {
+    /// Replaces the cached block by the one that begins at the current position.
+    fn fetch_block(&mut self) -> io::Result<()> {
+        let is_sequential = self.position == self.block_end();
+        self.block_bytes = if is_sequential {
+            (2 * self.block_bytes).min(BLOCK_MAX_BYTES)
+        } else {
+            JUMP_BLOCK_BYTES
+        };
+
+        let mut request = self.position.to_le_bytes().to_vec();
+        request.extend(self.block_bytes.to_le_bytes());
+        write_frame(&mut *self.parent.socket.borrow_mut(), WANT, &request)?;
+
+        self.block = self.parent.receive()?;
+        self.block_at = self.position;
+        Ok(())
+    }
+
+    fn block_end(&self) -> u64 {
+        self.block_at + self.block.len() as u64
+    }
+}
+
 impl Read for Remote<'_> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        if buffer.is_empty()
-            || self
-                .parent
-                .size_bytes
-                .is_some_and(|size| self.position >= size)
-        {
+        let is_at_end = self
+            .parent
+            .size_bytes
+            .is_some_and(|size| self.position >= size);
+        if buffer.is_empty() || is_at_end {
             return Ok(0);
         }
-
-        let end = self.block_at + self.block.len() as u64;
-        if !(self.block_at..end).contains(&self.position) {
-            let longer = (2 * self.block_bytes).min(BLOCK_MAX_BYTES);
-            self.block_bytes = if self.position == end {
-                longer
-            } else {
-                JUMP_BLOCK_BYTES
-            };
-            let want = [
-                &self.position.to_le_bytes()[..],
-                &self.block_bytes.to_le_bytes(),
-            ]
-            .concat();
-            write_frame(&mut *self.parent.socket.borrow_mut(), WANT, &want)?;
-            self.block = self.parent.receive()?;
-            self.block_at = self.position;
+        if !(self.block_at..self.block_end()).contains(&self.position) {
+            self.fetch_block()?;
         }
 
-        let read = (&self.block[(self.position - self.block_at) as usize..]).read(buffer)?;
+        let offset = (self.position - self.block_at) as usize;
+        let read = (&self.block[offset..]).read(buffer)?;
         self.position += read as u64;
         Ok(read)
     }

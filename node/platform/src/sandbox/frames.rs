@@ -18,19 +18,22 @@ pub(super) const DATA: u8 = b'D';
 pub(super) const WANT: u8 = b'W';
 pub(super) const END: u8 = b'E';
 const HEAD_BYTES: usize = 5;
+/// The length of a [`WANT`] frame's content.
+const WANT_BYTES: usize = 12;
 
 pub(super) fn write_frame(
     to: &mut (impl Write + ?Sized),
     kind: u8,
     bytes: &[u8],
 ) -> io::Result<()> {
-    let [a, b, c, d] = u32::try_from(bytes.len())
-        .map_err(io::Error::other)?
-        .to_le_bytes();
-    to.write_all(&[kind, a, b, c, d])?;
+    let length = u32::try_from(bytes.len()).map_err(io::Error::other)?;
+    let mut head = [kind; HEAD_BYTES];
+    head[1..].copy_from_slice(&length.to_le_bytes());
+    to.write_all(&head)?;
     to.write_all(bytes)
 }
 
+/// Reads a frame's kind and length.
 pub(super) fn read_head(from: &mut (impl Read + ?Sized)) -> io::Result<(u8, usize)> {
     let mut head = [0; HEAD_BYTES];
     from.read_exact(&mut head)?;
@@ -46,6 +49,7 @@ pub(super) trait Channel: Read + Write + Send {
     /// Notes that the child's result is complete, so it may take another file.
     fn finish(&mut self) {}
 
+    /// Ends the child after a failed read or write, and returns the cause.
     fn why_broken(&mut self) -> Stopped {
         Stopped::Crashed
     }
@@ -108,88 +112,99 @@ impl<F: Read + Seek> Stream<F> {
         }
     }
 
-    /// Reads the next frame, or `None` at the end. A frame over `most_bytes` fails before anything
+    /// Reads the next frame, or `None` at the end. A frame over `max_bytes` fails before anything
     /// is allocated.
-    pub fn frame(&mut self, most_bytes: usize) -> Result<Option<Vec<u8>>, Stopped> {
+    pub fn frame(&mut self, max_bytes: usize) -> Result<Option<Vec<u8>>, Stopped> {
         loop {
             match read_head(&mut self.channel).map_err(|_| self.channel.why_broken())? {
-                (WANT, 12) => self.hand_over()?,
+                (WANT, WANT_BYTES) => self.hand_over()?,
                 (END, 0) => {
                     self.channel.finish();
                     return Ok(None);
                 }
-                (DATA, length) => {
-                    self.received_bytes = self
-                        .received_bytes
-                        .saturating_add(length as u64 + HEAD_BYTES as u64);
-                    if length > most_bytes || self.received_bytes > self.budget.of(self.size_bytes)
-                    {
-                        return Err(Stopped::Output);
-                    }
-
-                    let mut bytes = Vec::new();
-                    bytes
-                        .try_reserve_exact(length)
-                        .map_err(|_| Stopped::Memory)?;
-                    let read = (&mut self.channel)
-                        .take(length as u64)
-                        .read_to_end(&mut bytes);
-                    return if read.ok() == Some(length) {
-                        Ok(Some(bytes))
-                    } else {
-                        Err(self.channel.why_broken())
-                    };
-                }
+                (DATA, length) => return self.read_data(length, max_bytes).map(Some),
                 _ => return Err(Stopped::Crashed),
             }
         }
     }
 
     /// Reads the next frame, and fails if the result has ended.
-    pub fn bytes(&mut self, most_bytes: usize) -> Result<Vec<u8>, Stopped> {
-        self.frame(most_bytes)?.ok_or(Stopped::Crashed)
+    pub fn bytes(&mut self, max_bytes: usize) -> Result<Vec<u8>, Stopped> {
+        self.frame(max_bytes)?.ok_or(Stopped::Crashed)
     }
 
     /// The next frame as JSON, or `None` at the end. In memory it may take thirty times
-    /// `most_bytes`.
+    /// `max_bytes`.
     pub fn next_json<T: DeserializeOwned>(
         &mut self,
-        most_bytes: usize,
+        max_bytes: usize,
     ) -> Result<Option<T>, Stopped> {
-        self.frame(most_bytes)?
-            .map(|bytes| serde_json::from_slice(&bytes).map_err(|_| Stopped::Crashed))
-            .transpose()
+        let Some(bytes) = self.frame(max_bytes)? else {
+            return Ok(None);
+        };
+        serde_json::from_slice(&bytes)
+            .map(Some)
+            .map_err(|_| Stopped::Crashed)
     }
 
     /// Reads the next frame as JSON, and fails if the result has ended.
-    pub fn json<T: DeserializeOwned>(&mut self, most_bytes: usize) -> Result<T, Stopped> {
-        self.next_json(most_bytes)?.ok_or(Stopped::Crashed)
+    pub fn json<T: DeserializeOwned>(&mut self, max_bytes: usize) -> Result<T, Stopped> {
+        self.next_json(max_bytes)?.ok_or(Stopped::Crashed)
     }
 
     /// Fails unless the result ends here.
     pub fn end(&mut self) -> Result<(), Stopped> {
-        self.frame(0)?.map_or(Ok(()), |_| Err(Stopped::Crashed))
+        match self.frame(0)? {
+            None => Ok(()),
+            Some(_) => Err(Stopped::Crashed),
+        }
     }
 
     pub(super) fn tell(&mut self, kind: u8, bytes: &[u8]) -> Result<(), Stopped> {
         write_frame(&mut self.channel, kind, bytes).map_err(|_| self.channel.why_broken())
     }
 
+    /// Reads the content of a data frame, if it is within the limits.
+    fn read_data(&mut self, length: usize, max_bytes: usize) -> Result<Vec<u8>, Stopped> {
+        let frame_bytes = length as u64 + HEAD_BYTES as u64;
+        self.received_bytes = self.received_bytes.saturating_add(frame_bytes);
+        if length > max_bytes || self.received_bytes > self.budget.of(self.size_bytes) {
+            return Err(Stopped::Output);
+        }
+
+        let mut bytes = Vec::new();
+        bytes
+            .try_reserve_exact(length)
+            .map_err(|_| Stopped::Memory)?;
+        let read = (&mut self.channel)
+            .take(length as u64)
+            .read_to_end(&mut bytes);
+        if read.ok() != Some(length) {
+            return Err(self.channel.why_broken());
+        }
+        Ok(bytes)
+    }
+
+    /// Reads a child's request for a part of the file, and answers it.
     fn hand_over(&mut self) -> Result<(), Stopped> {
-        let mut want = [0; 12];
+        let mut want = [0; WANT_BYTES];
         self.channel
             .read_exact(&mut want)
             .map_err(|_| self.channel.why_broken())?;
         let [offset @ .., a, b, c, d] = want;
-        match (u64::from_le_bytes(offset), u32::from_le_bytes([a, b, c, d])) {
-            (offset, length @ 1..=BLOCK_MAX_BYTES) => match self.block(offset, length.into()) {
-                Ok(block) => self.tell(DATA, &block),
-                Err(_) => self.tell(END, &[]),
-            },
-            _ => Err(Stopped::Crashed),
+        let offset = u64::from_le_bytes(offset);
+        let length = u32::from_le_bytes([a, b, c, d]);
+        if !(1..=BLOCK_MAX_BYTES).contains(&length) {
+            return Err(Stopped::Crashed);
+        }
+
+        match self.block(offset, length.into()) {
+            Ok(block) => self.tell(DATA, &block),
+            Err(_) => self.tell(END, &[]),
         }
     }
 
+    /// Reads a part of the file. If its size is unknown, the limits grow with what was read.
     fn block(&mut self, offset: u64, mut length: u64) -> io::Result<Vec<u8>> {
         if self.is_size_known {
             length = length.min(self.size_bytes.saturating_sub(offset));
@@ -230,12 +245,9 @@ impl<R> Seek for Forward<R> {
 #[must_use]
 pub fn sent(frames: &[&[u8]]) -> Vec<u8> {
     let mut bytes = Vec::new();
-    for (sort, frame) in frames
-        .iter()
-        .map(|frame| (DATA, *frame))
-        .chain([(END, &[][..])])
-    {
-        write_frame(&mut bytes, sort, frame).expect("writing to memory does not fail");
+    for frame in frames {
+        write_frame(&mut bytes, DATA, frame).expect("writing to memory does not fail");
     }
+    write_frame(&mut bytes, END, &[]).expect("writing to memory does not fail");
     bytes
 }

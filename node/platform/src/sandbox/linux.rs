@@ -60,9 +60,13 @@ pub(super) fn spawn(arguments: &[&str], _memory_bytes: u64) -> io::Result<(Child
     };
 
     // qemu finds the libraries of the other processor by this variable.
-    let libraries =
-        std::env::vars_os().filter(|(name, _)| name == "QEMU_LD_PREFIX" && emulator().is_some());
-    unix::spawn(command.args(arguments).env_clear().envs(libraries))
+    command.args(arguments).env_clear();
+    if emulator().is_some()
+        && let Some(libraries) = std::env::var_os("QEMU_LD_PREFIX")
+    {
+        command.env("QEMU_LD_PREFIX", libraries);
+    }
+    unix::spawn(&mut command)
 }
 
 pub(super) fn resident_bytes(child: &Child) -> u64 {
@@ -82,7 +86,10 @@ pub(super) fn processor_time(child: &Child) -> Option<Duration> {
         libc::clock_getcpuclockid(process, &raw mut clock) == 0
             && libc::clock_gettime(clock, &raw mut time) == 0
     };
-    is_known.then_some(Duration::new(
+    if !is_known {
+        return None;
+    }
+    Some(Duration::new(
         time.tv_sec.try_into().ok()?,
         time.tv_nsec.try_into().ok()?,
     ))
@@ -90,7 +97,7 @@ pub(super) fn processor_time(child: &Child) -> Option<Duration> {
 
 /// Closes the descriptors that the child inherited, and returns its end of the connection. Call it
 /// before opening anything.
-pub(super) fn connection() -> io::Result<File> {
+pub(super) fn open_connection() -> io::Result<File> {
     // SAFETY: nothing in this process owns a descriptor above standard error yet.
     if unsafe { libc::syscall(libc::SYS_close_range, 3_u32, u32::MAX, 0_u32) } != 0 {
         // Linux has that call since 5.9.
@@ -106,7 +113,7 @@ pub(super) fn confine(memory_bytes: u64) -> io::Result<()> {
     // that.
     let _ = fs::write("/proc/self/oom_score_adj", "1000");
     lower_limit(libc::RLIMIT_AS, memory_bytes)?;
-    unix::limit()?;
+    unix::apply_limits()?;
 
     // qemu refuses every filter, since its own calls would be filtered. `doctor` says what is
     // missing then.
@@ -116,31 +123,30 @@ pub(super) fn confine(memory_bytes: u64) -> io::Result<()> {
         len: filter.len() as u16,
         filter: filter.as_mut_ptr(),
     };
-    let none: libc::c_ulong = 0;
+    let set = |option: libc::c_int, first: libc::c_ulong, second: libc::c_ulong| {
+        let unused: libc::c_ulong = 0;
+        // SAFETY: each option below changes a setting of this process. The name and the filter
+        // outlive the call.
+        check(unsafe { libc::prctl(option, first, second, unused, unused) })
+    };
 
-    // The filter is set by `prctl`, since systemd's `@system-service` does not always allow the
-    // call `seccomp`.
-    for (option, first, second) in [
-        (
-            libc::PR_SET_NAME,
-            c"allod-reader".as_ptr() as libc::c_ulong,
-            none,
-        ),
-        (libc::PR_SET_PDEATHSIG, libc::SIGKILL as libc::c_ulong, none),
-        (libc::PR_SET_DUMPABLE, 0, none),
-        (libc::PR_SET_NO_NEW_PRIVS, 1, none),
-        (
+    set(
+        libc::PR_SET_NAME,
+        c"allod-reader".as_ptr() as libc::c_ulong,
+        0,
+    )?;
+    set(libc::PR_SET_PDEATHSIG, libc::SIGKILL as libc::c_ulong, 0)?;
+    set(libc::PR_SET_DUMPABLE, 0, 0)?;
+    set(libc::PR_SET_NO_NEW_PRIVS, 1, 0)?;
+    if !is_emulated {
+        // The filter is set by `prctl`, since systemd's `@system-service` does not always allow the
+        // call `seccomp`.
+        let program = &raw const program as libc::c_ulong;
+        set(
             libc::PR_SET_SECCOMP,
             libc::SECCOMP_MODE_FILTER.into(),
-            &raw const program as libc::c_ulong,
-        ),
-    ] {
-        if option == libc::PR_SET_SECCOMP && is_emulated {
-            continue;
-        }
-        // SAFETY: each option changes a setting of this process. The name and the filter outlive
-        // the call.
-        check(unsafe { libc::prctl(option, first, second, none, none) })?;
+            program,
+        )?;
     }
     Ok(())
 }
@@ -151,35 +157,34 @@ fn filter() -> Vec<libc::sock_filter> {
     // The offsets in `struct seccomp_data`.
     const CALL_AT: u32 = 0;
     const ARCHITECTURE_AT: u32 = 4;
-    let step = |code: u32, k, jt, jf| libc::sock_filter {
+    let instruction = |code: u32, k, jt, jf| libc::sock_filter {
         code: code as u16,
         jt,
         jf,
         k,
     };
-    let load = |offset| step(libc::BPF_LD | libc::BPF_W | libc::BPF_ABS, offset, 0, 0);
-
-    let skip = |value, if_equal, if_not| {
-        step(
+    let load = |offset| instruction(libc::BPF_LD | libc::BPF_W | libc::BPF_ABS, offset, 0, 0);
+    // Skips the first count of instructions if the loaded word equals `value`, and else the second.
+    let compare_and_skip = |value, if_equal, if_not| {
+        instruction(
             libc::BPF_JMP | libc::BPF_JEQ | libc::BPF_K,
             value,
             if_equal,
             if_not,
         )
     };
-    let answer = |action| step(libc::BPF_RET | libc::BPF_K, action, 0, 0);
+    let return_action = |action| instruction(libc::BPF_RET | libc::BPF_K, action, 0, 0);
 
     let mut filter = vec![
         load(ARCHITECTURE_AT),
-        skip(ARCHITECTURE, 1, 0),
-        answer(libc::SECCOMP_RET_KILL_PROCESS),
+        compare_and_skip(ARCHITECTURE, 1, 0),
+        return_action(libc::SECCOMP_RET_KILL_PROCESS),
         load(CALL_AT),
     ];
-    filter.extend(
-        ALLOWED
-            .iter()
-            .flat_map(|call| [skip(*call as u32, 0, 1), answer(libc::SECCOMP_RET_ALLOW)]),
-    );
-    filter.push(answer(libc::SECCOMP_RET_ERRNO | libc::EPERM as u32));
+    for call in ALLOWED {
+        filter.push(compare_and_skip(call as u32, 0, 1));
+        filter.push(return_action(libc::SECCOMP_RET_ALLOW));
+    }
+    filter.push(return_action(libc::SECCOMP_RET_ERRNO | libc::EPERM as u32));
     filter
 }

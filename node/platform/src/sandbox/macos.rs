@@ -30,6 +30,7 @@ unsafe extern "C" {
 /// profiles.
 const PROFILE: &CStr = c"(version 1)(deny default)(allow sysctl-read (sysctl-name-prefix \"hw.\"))";
 
+/// Starts this program again, with the socket as its standard input.
 pub(super) fn spawn(arguments: &[&str], _memory_bytes: u64) -> io::Result<(Child, Socket)> {
     unix::spawn(this_program()?.args(arguments).env_clear())
 }
@@ -42,14 +43,15 @@ pub(super) fn resident_bytes(child: &Child) -> u64 {
     usage_of(child.id()).map_or(0, |(_, bytes)| bytes)
 }
 
-pub(super) fn connection() -> io::Result<File> {
+/// Closes the descriptors that the child inherited, and returns its end of the connection.
+pub(super) fn open_connection() -> io::Result<File> {
     unix::close_inherited();
     unix::standard_input()
 }
 
 /// Sets the child's limits, and leaves it only its open descriptors.
 pub(super) fn confine(_memory_bytes: u64) -> io::Result<()> {
-    unix::limit()?;
+    unix::apply_limits()?;
     let mut error = null_mut();
     // SAFETY: the profile has a final zero, and `error` outlives the call. After a failure the
     // process ends.

@@ -32,21 +32,25 @@ pub(crate) fn escapes() -> Result<[bool; 5], Stopped> {
     PROBE.run(&file.path(), io::empty(), Some(0))?.json(100)
 }
 
+/// Tries each escape in the child, and sends the outcomes in the order of [`escapes`].
 fn try_all(parent: &Parent) -> io::Result<()> {
     let file: PathBuf = parent.order()?;
-    let [program, arguments @ ..] = ANY_PROGRAM;
+
     // The standard library panics if Windows won't start its sockets.
-    let sends = catch_unwind(|| {
+    let sent = catch_unwind(|| {
         UdpSocket::bind((Ipv4Addr::LOCALHOST, 0))?.send_to(&[], (Ipv4Addr::LOCALHOST, 9))
     });
-    parent.send_json(&[
-        File::open(&file).is_ok(),
-        File::options().append(true).open(&file).is_ok(),
-        // Nothing there forbids it, also if the library of sockets does not start.
-        cfg!(windows) || matches!(sends, Ok(Ok(_))),
-        Command::new(program).args(arguments).status().is_ok(),
-        black_box(&mut Vec::<u8>::new())
-            .try_reserve(MEMORY_BYTES as usize)
-            .is_ok(),
-    ])
+    // Nothing on Windows forbids the network, also if its library of sockets does not start.
+    let can_connect = cfg!(windows) || matches!(sent, Ok(Ok(_)));
+
+    let can_read = File::open(&file).is_ok();
+    let can_write = File::options().append(true).open(&file).is_ok();
+
+    let [program, arguments @ ..] = ANY_PROGRAM;
+    let can_start = Command::new(program).args(arguments).status().is_ok();
+    let can_grow = black_box(&mut Vec::<u8>::new())
+        .try_reserve(MEMORY_BYTES as usize)
+        .is_ok();
+
+    parent.send_json(&[can_read, can_write, can_connect, can_start, can_grow])
 }

@@ -31,6 +31,7 @@ fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
+/// Counts a job's running children.
 pub(super) struct Slots {
     taken: Mutex<usize>,
     freed: Condvar,
@@ -44,10 +45,11 @@ impl Slots {
         }
     }
 
-    fn take(&'static self, most: usize) -> Slot {
+    /// Waits until fewer than `max` children run.
+    fn take(&'static self, max: usize) -> Slot {
         let free = self
             .freed
-            .wait_while(locked(&self.taken), |taken| *taken >= most);
+            .wait_while(locked(&self.taken), |taken| *taken >= max);
         *free.unwrap_or_else(PoisonError::into_inner) += 1;
         Slot(self)
     }
@@ -73,27 +75,32 @@ pub(super) struct Watch {
 }
 
 impl Watch {
-    /// Notes a wait, and the child's processor time after it. Returns whether the child may go on.
+    /// Records a wait, and the child's processor time after it. Returns whether the child is still
+    /// within its limits.
     pub(super) fn allows(
         &mut self,
         waited: Duration,
         processor: Option<Duration>,
-        most: Duration,
+        processor_max: Duration,
     ) -> bool {
         // A longer wait means that the node itself was suspended.
         let waited = waited.min(TICK);
         self.waited += waited;
-        let has_moved = processor.is_none() || processor != self.processor_last;
-        self.still = if has_moved {
+
+        let has_progressed = processor.is_none() || processor != self.processor_last;
+        self.still = if has_progressed {
             Duration::ZERO
         } else {
             self.still + waited
         };
         self.processor_last = processor;
+
         let used = processor
             .unwrap_or_default()
             .saturating_sub(self.processor_before.unwrap_or_default());
-        used <= most && self.waited <= most * WALL_FACTOR && self.still <= STANDSTILL_MAX
+        used <= processor_max
+            && self.waited <= processor_max * WALL_FACTOR
+            && self.still <= STANDSTILL_MAX
     }
 }
 
@@ -104,8 +111,9 @@ struct Process {
     watch: Watch,
     processor_most: Duration,
     memory_most_bytes: u64,
-    /// When its memory was last looked at.
+    /// When its memory was last checked.
     weighed: Instant,
+    /// Why it was stopped, once that is known.
     verdict: Option<Stopped>,
     /// The thread that started the child waits until this is dropped.
     _starter: mpsc::Sender<()>,
@@ -113,9 +121,10 @@ struct Process {
 }
 
 impl Process {
-    fn start(job: &'static Job, memory_most_bytes: u64) -> io::Result<Self> {
+    /// Starts a child, as soon as the job has a free slot.
+    fn start(job: &'static Job, memory_max_bytes: u64) -> io::Result<Self> {
         let slot = job.slots.take(job.limits.children);
-        let (tell, started) = mpsc::channel();
+        let (spawned_sender, spawned) = mpsc::channel();
         let (starter, dropped) = mpsc::channel();
 
         // The child dies with the thread that starts it, and a pool's threads come and go.
@@ -123,35 +132,21 @@ impl Process {
             .name("sandbox".to_owned())
             .stack_size(256 * 1024)
             .spawn(move || {
-                let as_test = SERVING_TEST
-                    .get()
-                    .map(|test| ["--exact", test, "--nocapture", "--test-threads=1"]);
-                let arguments: Vec<&str> = as_test
-                    .into_iter()
-                    .flatten()
-                    .chain([super::VERB, job.name])
-                    .collect();
-                let _ = tell.send(system::spawn(&arguments, memory_most_bytes));
+                let _ = spawned_sender.send(system::spawn(&child_arguments(job), memory_max_bytes));
                 let _ = dropped.recv();
             })?;
-        let (child, socket) = started.recv().map_err(io::Error::other)??;
-        let watch = Watch::default();
-        let processor_most = Duration::ZERO;
-        let weighed = Instant::now();
-        let verdict = None;
-        let _starter = starter;
-        let _slot = slot;
+        let (child, socket) = spawned.recv().map_err(io::Error::other)??;
 
         Ok(Self {
             child,
             socket,
-            watch,
-            processor_most,
-            memory_most_bytes,
-            weighed,
-            verdict,
-            _starter,
-            _slot,
+            watch: Watch::default(),
+            processor_most: Duration::ZERO,
+            memory_most_bytes: memory_max_bytes,
+            weighed: Instant::now(),
+            verdict: None,
+            _starter: starter,
+            _slot: slot,
         })
     }
 
@@ -165,6 +160,8 @@ impl Process {
         system::resident_bytes(&self.child) > self.memory_most_bytes
     }
 
+    /// Repeats a read or a write while it times out, and checks the child's limits after each
+    /// attempt.
     fn watched(
         &mut self,
         mut call: impl FnMut(&mut Socket) -> io::Result<usize>,
@@ -173,41 +170,61 @@ impl Process {
         while self.verdict.is_none() {
             let began = Instant::now();
             let outcome = call(&mut self.socket);
-            if IS_STOPPING.load(Ordering::Relaxed) {
-                self.verdict = Some(Stopped::NotStarted);
-            } else if !self.watch.allows(
-                began.elapsed(),
-                system::processor_time(&self.child),
-                self.processor_most,
-            ) {
-                self.verdict = Some(Stopped::Time);
-            } else if self.is_too_large() {
-                self.verdict = Some(Stopped::Memory);
-            } else if !outcome
+            let is_pending = outcome
                 .as_ref()
-                .is_err_and(|error| matches!(error.kind(), Interrupted | TimedOut | WouldBlock))
-            {
+                .is_err_and(|error| matches!(error.kind(), Interrupted | TimedOut | WouldBlock));
+
+            self.verdict = self.check_limits(began.elapsed());
+            if self.verdict.is_none() && !is_pending {
                 return outcome;
             }
         }
         Err(TimedOut.into())
     }
 
+    /// Returns why the child must be stopped, if it must, after the node has waited this long for
+    /// it.
+    fn check_limits(&mut self, waited: Duration) -> Option<Stopped> {
+        if IS_STOPPING.load(Ordering::Relaxed) {
+            return Some(Stopped::NotStarted);
+        }
+
+        let processor_time = system::processor_time(&self.child);
+        if !self
+            .watch
+            .allows(waited, processor_time, self.processor_most)
+        {
+            return Some(Stopped::Time);
+        }
+        self.is_too_large().then_some(Stopped::Memory)
+    }
+
     /// Ends the child, and says why it had failed.
     fn why_broken(&mut self) -> Stopped {
         let _ = self.child.kill();
-        let mut last_words = Vec::new();
+        let mut error_output = Vec::new();
         if let Some(errors) = self.child.stderr.take() {
-            let _ = errors.take(1_024).read_to_end(&mut last_words);
+            let _ = errors.take(1_024).read_to_end(&mut error_output);
         }
 
-        let is_memory = String::from_utf8_lossy(&last_words).contains(OUT_OF_MEMORY);
-        *self.verdict.get_or_insert(if is_memory {
+        let is_out_of_memory = String::from_utf8_lossy(&error_output).contains(OUT_OF_MEMORY);
+        let cause = if is_out_of_memory {
             Stopped::Memory
         } else {
             Stopped::Crashed
-        })
+        };
+        *self.verdict.get_or_insert(cause)
     }
+}
+
+/// The arguments that make this program, or this test program, the child of a job.
+fn child_arguments(job: &Job) -> Vec<&'static str> {
+    let mut arguments = Vec::new();
+    if let Some(&test) = SERVING_TEST.get() {
+        arguments.extend(["--exact", test, "--nocapture", "--test-threads=1"]);
+    }
+    arguments.extend([super::VERB, job.name]);
+    arguments
 }
 
 impl Read for Process {
@@ -223,6 +240,7 @@ impl Drop for Process {
     }
 }
 
+/// The child that has finished its last file, and waits for the next.
 #[derive(Default)]
 pub(super) struct Idle(Mutex<Option<BufReader<Process>>>);
 
@@ -235,28 +253,31 @@ pub(super) struct Lease {
 }
 
 impl Lease {
+    /// Takes the idle child or starts one, and sets its limits for a file of this size.
     pub(super) fn take(
         job: &'static Job,
         idle: &Arc<Idle>,
         size_bytes: u64,
     ) -> Result<Self, Stopped> {
-        let mut known = locked(&idle.0).take();
+        let mut reusable = locked(&idle.0).take();
         // If the idle child has died, the next file is not to blame and gets a new one.
-        known.take_if(|process| !matches!(process.get_mut().child.try_wait(), Ok(None)));
-        let is_new = known.is_none();
+        reusable.take_if(|process| !matches!(process.get_mut().child.try_wait(), Ok(None)));
+        let is_new = reusable.is_none();
+
         let memory_bytes = job.limits.memory_bytes.of(size_bytes);
-        let mut process = match known {
+        let mut process = match reusable {
             Some(process) => process,
-            None => BufReader::with_capacity(
-                64 * 1024,
-                Process::start(job, memory_bytes).or(Err(Stopped::NotStarted))?,
-            ),
+            None => {
+                let process = Process::start(job, memory_bytes).map_err(|_| Stopped::NotStarted)?;
+                BufReader::with_capacity(64 * 1024, process)
+            }
         };
         let processor_before = system::processor_time(&process.get_ref().child);
         process.get_mut().watch = Watch {
             processor_before,
             ..Watch::default()
         };
+
         let mut lease = Self {
             job,
             process: Some(process),
@@ -265,18 +286,22 @@ impl Lease {
         lease.allow_for(size_bytes);
 
         if is_new {
-            // The child has seen no file yet, so its answer can be trusted.
-            let memory = memory_bytes.to_le_bytes();
-            let mut answer = [0];
-            lease
-                .write_all(&memory)
-                .and_then(|()| lease.read_exact(&mut answer))
-                .map_err(|_| lease.why_broken())?;
-            if answer == [UNCONFINED] {
-                return Err(Stopped::NotStarted);
-            }
+            lease.confine(memory_bytes)?;
         }
         Ok(lease)
+    }
+
+    /// Sends a new child its memory limit, and checks that it has confined itself. It has seen no
+    /// file yet, so its answer can be trusted.
+    fn confine(&mut self, memory_bytes: u64) -> Result<(), Stopped> {
+        let mut answer = [0];
+        self.write_all(&memory_bytes.to_le_bytes())
+            .and_then(|()| self.read_exact(&mut answer))
+            .map_err(|_| self.why_broken())?;
+        if answer == [UNCONFINED] {
+            return Err(Stopped::NotStarted);
+        }
+        Ok(())
     }
 
     fn process(&mut self) -> io::Result<&mut BufReader<Process>> {
@@ -332,10 +357,8 @@ static SERVING_TEST: std::sync::OnceLock<&str> = std::sync::OnceLock::new();
 /// it never returns.
 #[doc(hidden)]
 pub fn start_children_as_test(test: &'static str, jobs: &[&'static Job]) {
-    if let Some(job) = std::env::args()
-        .skip_while(|word| word != super::VERB)
-        .nth(1)
-    {
+    let mut arguments = std::env::args().skip_while(|argument| argument != super::VERB);
+    if let Some(job) = arguments.nth(1) {
         super::serve(jobs, &job);
     }
     SERVING_TEST.get_or_init(|| test);

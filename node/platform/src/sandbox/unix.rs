@@ -21,19 +21,19 @@ pub const ANY_PROGRAM: [&str; 3] = ["/bin/sh", "-c", ":"];
 
 /// Starts a child with the socket as its standard input.
 pub fn spawn(command: &mut Command) -> io::Result<(Child, Socket)> {
-    let (ours, theirs) = UnixStream::pair()?;
-    ours.set_read_timeout(Some(TICK))?;
-    ours.set_write_timeout(Some(TICK))?;
+    let (node_end, child_end) = UnixStream::pair()?;
+    node_end.set_read_timeout(Some(TICK))?;
+    node_end.set_write_timeout(Some(TICK))?;
 
     // The child gets its own process group, so that Ctrl-C in the node's terminal does not look
     // like a crash.
     command.arg0("allod").current_dir("/").process_group(0);
     let child = command
-        .stdin(OwnedFd::from(theirs))
+        .stdin(OwnedFd::from(child_end))
         .stdout(Stdio::null())
         .stderr(Stdio::piped())
         .spawn()?;
-    Ok((child, ours))
+    Ok((child, node_end))
 }
 
 /// The child's end of the connection.
@@ -54,9 +54,11 @@ pub fn close_inherited() {
 
 /// Limits the child's processor time, and forbids core dumps.
 #[expect(unsafe_code, reason = "the standard library can't ignore a signal")]
-pub fn limit() -> io::Result<()> {
+pub fn apply_limits() -> io::Result<()> {
     // A service manager sends this to the child too, which would look like a crash. The child ends
-    // with the node. SAFETY: an ignored signal runs no handler.
+    // with the node.
+    //
+    // SAFETY: an ignored signal runs no handler.
     unsafe { libc::signal(libc::SIGTERM, libc::SIG_IGN) };
     lower_limit(libc::RLIMIT_CPU, PROCESSOR_MAX_SECONDS).and(lower_limit(libc::RLIMIT_CORE, 0))
 }

@@ -63,7 +63,7 @@ use crate::{
 /// A command line that any computer can run, and that does nothing.
 pub(super) const ANY_PROGRAM: [&str; 3] = ["cmd.exe", "/c", "exit"];
 /// The variables by which Windows finds its libraries.
-const KEPT: [&str; 2] = ["SystemRoot", "PATH"];
+const INHERITED_VARIABLES: [&str; 2] = ["SystemRoot", "PATH"];
 /// The size of the pipe's buffers, and of one write. So a write is done as soon as the child has
 /// read the one before.
 const BUFFER_BYTES: u32 = 64 * 1024;
@@ -86,6 +86,7 @@ pub(super) struct Socket {
 unsafe impl Send for Socket {}
 
 impl Socket {
+    /// A new overlapped operation, which signals our event when it ends.
     fn operation(&self) -> OVERLAPPED {
         OVERLAPPED {
             hEvent: self.event.as_raw_handle(),
@@ -93,6 +94,7 @@ impl Socket {
         }
     }
 
+    /// Waits up to a [`TICK`] for the pending operation, and returns whether it ended.
     fn ends_in_time(&self) -> bool {
         // SAFETY: the event is open.
         unsafe {
@@ -101,30 +103,29 @@ impl Socket {
         }
     }
 
+    /// Asks Windows to end an operation early. [`Self::outcome`] must still wait for that.
+    fn cancel(&self, operation: *const OVERLAPPED) {
+        // SAFETY: the operation was begun on this pipe, and is still in place.
+        unsafe { CancelIoEx(self.pipe.as_raw_handle(), operation) };
+    }
+
     /// Waits until Windows is done with an operation and its buffer, and returns how many bytes it
     /// moved.
-    fn outcome(&self, operation: *const OVERLAPPED, is_cancelled: bool) -> io::Result<usize> {
+    fn outcome(&self, operation: *const OVERLAPPED) -> io::Result<usize> {
         let pipe = self.pipe.as_raw_handle();
         let mut count = 0;
         // SAFETY: the operation was begun on this pipe, and stays in place until this returns.
-        unsafe {
-            if is_cancelled {
-                CancelIoEx(pipe, operation);
-            }
-            check(GetOverlappedResult(pipe, operation, &raw mut count, 1)).map(|()| count as usize)
-        }
+        check(unsafe { GetOverlappedResult(pipe, operation, &raw mut count, 1) })?;
+        Ok(count as usize)
     }
 }
 
-/// An operation that is still under way has begun too.
-fn begun(returned: i32) -> io::Result<()> {
-    check(returned).or_else(|error| {
-        if win32::is_one_of(&error, &[ERROR_IO_PENDING]) {
-            Ok(())
-        } else {
-            Err(error)
-        }
-    })
+/// Checks that an overlapped operation has started. One that is still pending has.
+fn check_started(returned: i32) -> io::Result<()> {
+    match check(returned) {
+        Err(error) if win32::is_one_of(&error, &[ERROR_IO_PENDING]) => Ok(()),
+        result => result,
+    }
 }
 
 impl Read for Socket {
@@ -136,9 +137,14 @@ impl Read for Socket {
         let operation = &raw mut operation;
 
         // SAFETY: the buffer has this length, and `outcome` waits for the read to end.
-        let read =
-            begun(unsafe { ReadFile(pipe, buffer.as_mut_ptr(), length, null_mut(), operation) });
-        match read.and_then(|()| self.outcome(operation, !self.ends_in_time())) {
+        let started = check_started(unsafe {
+            ReadFile(pipe, buffer.as_mut_ptr(), length, null_mut(), operation)
+        });
+        if started.is_ok() && !self.ends_in_time() {
+            self.cancel(operation);
+        }
+
+        match started.and_then(|()| self.outcome(operation)) {
             Err(error) if win32::is_one_of(&error, &[ERROR_OPERATION_ABORTED]) => {
                 Err(io::ErrorKind::TimedOut.into())
             }
@@ -159,8 +165,9 @@ impl Write for Socket {
             .insert(Box::new((operation, bytes[..length].to_vec())));
 
         // SAFETY: both stay in their box until `flush` or `drop` has waited for the write to end.
-        let written =
-            begun(unsafe { WriteFile(pipe, copy.as_ptr(), length as u32, null_mut(), operation) });
+        let written = check_started(unsafe {
+            WriteFile(pipe, copy.as_ptr(), length as u32, null_mut(), operation)
+        });
         written
             .map(|()| length)
             .inspect_err(|_| self.writing = None)
@@ -173,7 +180,7 @@ impl Write for Socket {
         if !self.ends_in_time() {
             return Err(io::ErrorKind::TimedOut.into());
         }
-        let written = self.outcome(&raw const writing.0, false);
+        let written = self.outcome(&raw const writing.0);
         self.writing = None;
         written.map(drop)
     }
@@ -182,7 +189,8 @@ impl Write for Socket {
 impl Drop for Socket {
     fn drop(&mut self) {
         if let Some(writing) = &self.writing {
-            let _ = self.outcome(&raw const writing.0, true);
+            self.cancel(&raw const writing.0);
+            let _ = self.outcome(&raw const writing.0);
         }
     }
 }
@@ -191,8 +199,8 @@ impl Drop for Socket {
 /// before this returns.
 pub(super) fn spawn(arguments: &[&str], memory_bytes: u64) -> io::Result<(Child, Socket)> {
     let name = unused_name();
-    let private = Descriptor::private(false)?;
-    let job = job(memory_bytes)?;
+    let private = Descriptor::private()?;
+    let job = create_job(memory_bytes)?;
     let wide = win32::wide(&name);
     let attributes = private.attributes();
     let mode = PIPE_ACCESS_DUPLEX | FILE_FLAG_OVERLAPPED | FILE_FLAG_FIRST_PIPE_INSTANCE;
@@ -202,7 +210,7 @@ pub(super) fn spawn(arguments: &[&str], memory_bytes: u64) -> io::Result<(Child,
     let (pipe, event) = unsafe {
         let local = PIPE_REJECT_REMOTE_CLIENTS;
         let size = BUFFER_BYTES;
-        let pipe = win32::owned(CreateNamedPipeW(
+        let pipe = win32::own_handle(CreateNamedPipeW(
             wide.as_ptr(),
             mode,
             local,
@@ -212,10 +220,11 @@ pub(super) fn spawn(arguments: &[&str], memory_bytes: u64) -> io::Result<(Child,
             0,
             &raw const attributes,
         ))?;
-        (pipe, win32::owned(CreateEventW(null(), 1, 0, null()))?)
+        (pipe, win32::own_handle(CreateEventW(null(), 1, 0, null()))?)
     };
-    let theirs = File::options().read(true).write(true).open(name)?;
-    let kept = KEPT
+    let child_end = File::options().read(true).write(true).open(name)?;
+
+    let variables = INHERITED_VARIABLES
         .into_iter()
         .filter_map(|name| Some((name, std::env::var_os(name)?)));
     let mut command = this_program()?;
@@ -224,10 +233,10 @@ pub(super) fn spawn(arguments: &[&str], memory_bytes: u64) -> io::Result<(Child,
     command
         .args(arguments)
         .env_clear()
-        .envs(kept)
+        .envs(variables)
         .creation_flags(DETACHED_PROCESS);
     let mut child = command
-        .stdin(theirs)
+        .stdin(child_end)
         .stdout(Stdio::null())
         .stderr(Stdio::piped())
         .spawn()?;
@@ -235,18 +244,18 @@ pub(super) fn spawn(arguments: &[&str], memory_bytes: u64) -> io::Result<(Child,
     // SAFETY: both handles are open.
     check(unsafe { AssignProcessToJobObject(job.as_raw_handle(), child.as_raw_handle()) })
         .inspect_err(|_| drop(child.kill()))?;
-    Ok((
-        child,
-        Socket {
-            pipe,
-            event,
-            writing: None,
-            _job: job,
-        },
-    ))
+
+    let socket = Socket {
+        pipe,
+        event,
+        writing: None,
+        _job: job,
+    };
+    Ok((child, socket))
 }
 
-fn job(memory_bytes: u64) -> io::Result<OwnedHandle> {
+/// Creates a job object for one process, with limits on its memory and its processor time.
+fn create_job(memory_bytes: u64) -> io::Result<OwnedHandle> {
     let mut limits = JOBOBJECT_EXTENDED_LIMIT_INFORMATION {
         ProcessMemoryLimit: memory_bytes.try_into().unwrap_or(usize::MAX),
         ..Default::default()
@@ -264,7 +273,7 @@ fn job(memory_bytes: u64) -> io::Result<OwnedHandle> {
 
     // SAFETY: the new handle is ours. The limits have this size, and outlive the call.
     unsafe {
-        let job = win32::owned(CreateJobObjectW(null(), null()))?;
+        let job = win32::own_handle(CreateJobObjectW(null(), null()))?;
         check(SetInformationJobObject(
             job.as_raw_handle(),
             class,
@@ -284,18 +293,16 @@ pub(super) fn processor_time(child: &Child) -> Option<Duration> {
     check(unsafe { GetProcessTimes(process, began, ended, kernel, user) }).ok()?;
     let units =
         |time: &FILETIME| u64::from(time.dwHighDateTime) << 32 | u64::from(time.dwLowDateTime);
-    Some(Duration::from_nanos(
-        units(kernel)
-            .saturating_add(units(user))
-            .saturating_mul(100),
-    ))
+    let total_units = units(kernel).saturating_add(units(user));
+    Some(Duration::from_nanos(total_units.saturating_mul(100)))
 }
 
 pub(super) fn resident_bytes(child: &Child) -> u64 {
     resident_bytes_of(child.as_raw_handle())
 }
 
-pub(super) fn connection() -> io::Result<File> {
+/// The child's end of the connection.
+pub(super) fn open_connection() -> io::Result<File> {
     Ok(io::stdin().as_handle().try_clone_to_owned()?.into())
 }
 
@@ -312,7 +319,7 @@ pub(super) fn confine(_memory_bytes: u64) -> io::Result<()> {
         Attributes: SE_GROUP_INTEGRITY.cast_unsigned(),
     };
     let label = TOKEN_MANDATORY_LABEL { Label: level };
-    let token = win32::token(win32::this_process(), TOKEN_ADJUST_DEFAULT)?;
+    let token = win32::open_token(win32::this_process(), TOKEN_ADJUST_DEFAULT)?;
     let size = size_of_val(&label) as u32;
 
     // SAFETY: the label has this size, and it and its SID outlive the call. A crash then shows no

@@ -10,11 +10,12 @@ pub fn quoted(text: &str) -> String {
     }
 }
 
-fn is_plain(text: &str, signs: &str) -> bool {
+/// Whether a text needs no quotes, since it has only letters, digits and these safe characters.
+fn is_plain(text: &str, safe: &str) -> bool {
     !text.is_empty()
         && text
             .chars()
-            .all(|character| character.is_alphanumeric() || signs.contains(character))
+            .all(|character| character.is_alphanumeric() || safe.contains(character))
 }
 
 fn for_sh(text: &str) -> String {
@@ -38,20 +39,18 @@ fn for_powershell(text: &str) -> String {
 
     let text = text.trim_end_matches('\\').replace('"', "?");
     if !text.contains(['$', '`', '“', '”', '„', '%']) {
-        format!("\"{text}\"")
-    } else {
-        let doubled = |character| {
-            std::iter::repeat_n(
-                character,
-                if "'‘’‚‛".contains(character) {
-                    2
-                } else {
-                    1
-                },
-            )
-        };
-        format!("'{}'", String::from_iter(text.chars().flat_map(doubled)))
+        return format!("\"{text}\"");
     }
+
+    // Between single quotes nothing is expanded, and a single quote is written twice.
+    let mut escaped = String::new();
+    for character in text.chars() {
+        if "'‘’‚‛".contains(character) {
+            escaped.push(character);
+        }
+        escaped.push(character);
+    }
+    format!("'{escaped}'")
 }
 
 #[cfg(test)]

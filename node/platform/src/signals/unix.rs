@@ -13,6 +13,7 @@ pub struct Signals {
 }
 
 impl Signals {
+    /// Installs the handlers. It needs a tokio runtime.
     pub fn listen() -> io::Result<Self> {
         Ok(Self {
             terminate: signal(SignalKind::terminate())?,
@@ -26,7 +27,7 @@ impl Signals {
     }
 
     /// Receives SIGHUP even if it was ignored, and returns whether it was.
-    pub(super) fn hear_hang_up(&mut self) -> io::Result<bool> {
+    pub(super) fn listen_for_hang_up(&mut self) -> io::Result<bool> {
         let was_ignored = self.hang_up.is_none();
         if was_ignored {
             self.hang_up = Some(signal(SignalKind::hangup())?);
@@ -34,6 +35,7 @@ impl Signals {
         Ok(was_ignored)
     }
 
+    /// Waits for the next signal.
     pub async fn next(&mut self) -> StopSignal {
         let hung_up = async {
             match &mut self.hang_up {

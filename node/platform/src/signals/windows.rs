@@ -9,29 +9,36 @@ use tokio::signal::windows::{
 
 use super::StopSignal;
 
-pub struct Signals(CtrlC, CtrlClose, CtrlBreak, CtrlShutdown);
+pub struct Signals {
+    interrupt: CtrlC,
+    close: CtrlClose,
+    terminate: CtrlBreak,
+    shutdown: CtrlShutdown,
+}
 
 impl Signals {
+    /// Installs the handlers. It needs a tokio runtime.
     pub fn listen() -> io::Result<Self> {
-        Ok(Self(
-            ctrl_c()?,
-            ctrl_close()?,
-            ctrl_break()?,
-            ctrl_shutdown()?,
-        ))
+        Ok(Self {
+            interrupt: ctrl_c()?,
+            close: ctrl_close()?,
+            terminate: ctrl_break()?,
+            shutdown: ctrl_shutdown()?,
+        })
     }
 
     /// A closed console is never ignored.
-    pub(super) fn hear_hang_up(&mut self) -> io::Result<bool> {
+    pub(super) fn listen_for_hang_up(&mut self) -> io::Result<bool> {
         Ok(false)
     }
 
+    /// Waits for the next event.
     pub async fn next(&mut self) -> StopSignal {
         tokio::select! {
-            _ = self.0.recv() => StopSignal::Interrupt,
-            _ = self.1.recv() => StopSignal::HangUp,
-            _ = self.2.recv() => StopSignal::Terminate,
-            _ = self.3.recv() => StopSignal::Terminate,
+            _ = self.interrupt.recv() => StopSignal::Interrupt,
+            _ = self.close.recv() => StopSignal::HangUp,
+            _ = self.terminate.recv() => StopSignal::Terminate,
+            _ = self.shutdown.recv() => StopSignal::Terminate,
         }
     }
 }

@@ -36,10 +36,8 @@ static WITHOUT_STDOUT: AtomicBool = AtomicBool::new(false);
 static LOOK_AT_STDOUT: extern "C" fn() = {
     extern "C" fn look() {
         // SAFETY: it only asks for a descriptor's flags, and takes no pointer.
-        WITHOUT_STDOUT.store(
-            unsafe { libc::fcntl(libc::STDOUT_FILENO, libc::F_GETFD) } == -1,
-            Ordering::Relaxed,
-        );
+        let flags = unsafe { libc::fcntl(libc::STDOUT_FILENO, libc::F_GETFD) };
+        WITHOUT_STDOUT.store(flags == -1, Ordering::Relaxed);
     }
     look
 };
@@ -84,20 +82,21 @@ fn restore_terminal_on_sigterm() {
     }
 }
 
-pub fn interrupted_after<T>(ask: impl FnOnce() -> io::Result<T>) -> io::Result<T> {
+/// Runs a prompt with SIGINT ignored. If Ctrl-C interrupted it, the signal is raised afterwards.
+pub fn guard_prompt<T>(prompt: impl FnOnce() -> io::Result<T>) -> io::Result<T> {
     restore_terminal_on_sigterm();
     // SAFETY: no handler of ours is replaced, an ignored signal runs none, and the former
     // disposition is restored.
     let former = unsafe { libc::signal(libc::SIGINT, libc::SIG_IGN) };
-    let answer = ask();
+    let answer = prompt();
+    let was_interrupted = answer
+        .as_ref()
+        .is_err_and(|error| error.kind() == io::ErrorKind::Interrupted);
 
     // SAFETY: as above; raising a signal touches no memory.
     unsafe {
         libc::signal(libc::SIGINT, former);
-        if answer
-            .as_ref()
-            .is_err_and(|error| error.kind() == io::ErrorKind::Interrupted)
-        {
+        if was_interrupted {
             libc::raise(libc::SIGINT);
         }
     }

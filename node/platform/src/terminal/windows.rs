@@ -21,7 +21,7 @@ pub fn open() -> io::Result<File> {
 /// Bytes would be shown in the console's code page, which is rarely UTF-8.
 pub fn write(text: &str) -> io::Result<()> {
     let console = File::options().write(true).open("CONOUT$")?;
-    let units = Vec::from_iter(text.encode_utf16());
+    let units: Vec<u16> = text.encode_utf16().collect();
     let handle = console.as_raw_handle();
     let mut written = 0;
 
@@ -53,7 +53,8 @@ pub fn restore(terminal: &File, former: &Settings) {
     unsafe { SetConsoleMode(terminal.as_raw_handle(), *former) };
 }
 
-pub fn interrupted_after<T>(ask: impl FnOnce() -> io::Result<T>) -> io::Result<T> {
+/// Runs a prompt with a handler that restores the console before Ctrl-C ends the process.
+pub fn guard_prompt<T>(prompt: impl FnOnce() -> io::Result<T>) -> io::Result<T> {
     /// Returning 0 passes the event on to the handler that ends the process.
     extern "system" fn restore_and_die(_event: u32) -> i32 {
         super::restore_terminal();
@@ -61,5 +62,5 @@ pub fn interrupted_after<T>(ask: impl FnOnce() -> io::Result<T>) -> io::Result<T
     }
     // SAFETY: the handler runs on a thread of its own, and does nothing once the prompt is closed.
     unsafe { SetConsoleCtrlHandler(Some(restore_and_die), 1) };
-    ask()
+    prompt()
 }

@@ -8,6 +8,8 @@ use std::{collections::BTreeMap, ops::Bound};
 
 use allod_protocol::step::store::Row;
 
+use super::key_range::successor;
+
 /// What an entry of a map takes besides the bytes of its key and value.
 const ENTRY_BYTES: usize = 96;
 
@@ -25,11 +27,6 @@ struct Generation {
     size_bytes: usize,
 }
 
-/// The key that follows this one directly.
-pub(super) fn successor(key: &[u8]) -> Vec<u8> {
-    [key, &[0]].concat()
-}
-
 impl Cache {
     pub(super) fn new(max_bytes: usize) -> Self {
         Self {
@@ -39,27 +36,34 @@ impl Cache {
         }
     }
 
-    /// Up to `limit` rows from `start` to before `end`, if it knows them.
+    /// Up to `limit` rows from `start` to before `end`, if the cache is sure to have them all.
     pub(super) fn read(&mut self, start: &[u8], end: &[u8], limit: usize) -> Option<Vec<Row>> {
-        self.young.read(start, end, limit).or_else(|| {
-            let rows = self.old.read(start, end, limit)?;
-            // The gaps on either side move too, so that an empty table stays known as a whole.
-            let (from, to) = self.old.range_of(start)?;
-            let before = self
-                .old
-                .rows
-                .range::<[u8], _>((Bound::Included(from), Bound::Excluded(start)))
-                .next_back();
-            let after = self.old.within(start, to).nth(rows.len());
-            let from = before.map_or_else(|| from.to_vec(), |(key, _)| successor(key));
-            let to = after.map_or(to, |(key, _)| key).to_vec();
-            self.learn(&from, &to, &rows);
-            Some(rows)
-        })
+        self.young
+            .read(start, end, limit)
+            .or_else(|| self.promote(start, end, limit))
     }
 
-    /// Notes that these are all rows from `start` to before `end`. A long listing is not kept,
-    /// since it would push out all that is used often.
+    /// Reads from the old generation, and copies the result to the young one.
+    fn promote(&mut self, start: &[u8], end: &[u8], limit: usize) -> Option<Vec<Row>> {
+        let rows = self.old.read(start, end, limit)?;
+
+        // The gaps on either side move too, so that an empty table stays known as a whole.
+        let (range_start, range_end) = self.old.range_of(start)?;
+        let gap_start = match self.old.within(range_start, start).next_back() {
+            Some((previous_key, _)) => successor(previous_key),
+            None => range_start.to_vec(),
+        };
+        let gap_end = match self.old.within(start, range_end).nth(rows.len()) {
+            Some((next_key, _)) => next_key.to_vec(),
+            None => range_end.to_vec(),
+        };
+
+        self.learn(&gap_start, &gap_end, &rows);
+        Some(rows)
+    }
+
+    /// Caches these rows as all that there are from `start` to before `end`. A long listing is not
+    /// cached, since it would push out all that is used often.
     pub(super) fn learn(&mut self, start: &[u8], end: &[u8], rows: &[Row]) {
         let size_bytes: usize = rows
             .iter()
@@ -67,13 +71,14 @@ impl Cache {
             .sum();
         if size_bytes <= self.generation_max_bytes / 8 {
             self.make_room();
-            rows.iter()
-                .for_each(|(key, value)| self.young.set(key, Some(value)));
+            for (key, value) in rows {
+                self.young.set(key, Some(value));
+            }
             self.young.cover(start, end);
         }
     }
 
-    /// Notes a committed write. `None` is a deletion.
+    /// Applies a committed write. `None` is a deletion.
     pub(super) fn write(&mut self, key: &[u8], value: Option<&[u8]>) {
         self.make_room();
         if self.old.range_of(key).is_some() {
@@ -85,9 +90,8 @@ impl Cache {
 
     fn make_room(&mut self) {
         // Writes make the old generation grow too.
-        if self.young.size_bytes + self.old.size_bytes.max(self.generation_max_bytes)
-            >= 2 * self.generation_max_bytes
-        {
+        let old_bytes = self.old.size_bytes.max(self.generation_max_bytes);
+        if self.young.size_bytes + old_bytes >= 2 * self.generation_max_bytes {
             self.old = std::mem::take(&mut self.young);
         }
     }
@@ -96,12 +100,16 @@ impl Cache {
 impl Generation {
     fn read(&self, start: &[u8], end: &[u8], limit: usize) -> Option<Vec<Row>> {
         let (_, known_end) = self.range_of(start)?;
-        let rows = self.within(start, end.min(known_end)).take(limit);
-        let rows = Vec::from_iter(rows.map(|(key, value)| (key.to_vec(), value.to_vec())));
-        (rows.len() == limit || end <= known_end).then_some(rows)
+        let rows: Vec<Row> = self
+            .within(start, end.min(known_end))
+            .take(limit)
+            .map(|(key, value)| (key.to_vec(), value.to_vec()))
+            .collect();
+        let is_complete = rows.len() == limit || end <= known_end;
+        if is_complete { Some(rows) } else { None }
     }
 
-    fn within(&self, start: &[u8], end: &[u8]) -> impl Iterator<Item = (&[u8], &[u8])> {
+    fn within(&self, start: &[u8], end: &[u8]) -> impl DoubleEndedIterator<Item = (&[u8], &[u8])> {
         let rows = self
             .rows
             .range::<[u8], _>((Bound::Included(start), Bound::Excluded(end)));
@@ -126,8 +134,8 @@ impl Generation {
             Some(value) => self.rows.insert(key.into(), value.into()),
             None => self.rows.remove(key),
         };
-        self.size_bytes =
-            self.size_bytes + value.map_or(0, size_bytes) - former.as_deref().map_or(0, size_bytes);
+        self.size_bytes += value.map_or(0, size_bytes);
+        self.size_bytes -= former.as_deref().map_or(0, size_bytes);
     }
 
     /// Adds a range, and joins it with those that it touches.

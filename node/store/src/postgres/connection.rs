@@ -29,11 +29,19 @@ const DOUBT_AFTER: Duration = Duration::from_secs(3);
 pub struct Connection {
     pub client: Client,
     pub warnings: Warnings,
-    /// How to reach the same host again, if the URL names others too.
-    again: Option<(Config, MakeRustlsConnect, Duration)>,
+    /// The same host, if the URL names others too.
+    probe: Option<Probe>,
     task: JoinHandle<()>,
     /// Carries no value, and disconnects when the connection ends.
     open: watch::Receiver<()>,
+}
+
+/// How to connect to a host once more, to find out whether it hangs.
+#[derive(Clone)]
+struct Probe {
+    host: Config,
+    tls: MakeRustlsConnect,
+    connect_timeout: Duration,
 }
 
 /// Whether the server has warned. A commit that is cancelled while it waits for its replica
@@ -56,58 +64,45 @@ impl Connection {
     /// Connects to the first host that lets us in. The current runtime drives the connection.
     pub async fn open(target: &Target) -> Result<Self, Fault> {
         let tls = MakeRustlsConnect::new(target.tls()?);
-        let within = target.connect_within();
-        let mut hosts = target.hosts().into_iter();
-        let mut tries = JoinSet::new();
-        let mut fault = Fault::Lost;
-        let has_others = hosts.len() > 1;
-        let ((client, mut connection), host) = loop {
-            if let Some(host) = hosts.next() {
-                let tls = tls.clone();
-                tries.spawn(async move {
-                    Ok((
-                        timeout(within, host.connect(tls))
-                            .await
-                            .map_err(|_| Fault::Silent)??,
-                        host,
-                    ))
-                });
-            }
-            match timeout(HEAD_START, tries.join_next()).await {
-                Ok(Some(Ok(Ok(connected)))) => break connected,
-                // A wrong password says more than a host that is down.
-                Ok(Some(Ok(Err(why)))) if matches!(fault, Fault::Lost | Fault::Silent) => {
-                    fault = why
-                }
-                Ok(None) => return Err(fault),
-                Ok(Some(_)) | Err(_) => {}
-            }
-        };
+        let connect_timeout = target.connect_within();
+        let hosts = target.hosts();
+        let has_other_hosts = hosts.len() > 1;
 
+        let (host, (client, mut connection)) = first_to_connect(hosts, |host| {
+            let tls = tls.clone();
+            async move {
+                let connecting = timeout(connect_timeout, host.connect(tls));
+                let connected = connecting.await.map_err(|_| Fault::Silent)??;
+                Ok((host, connected))
+            }
+        })
+        .await?;
         if connection.parameter("server_encoding") != Some("UTF8") {
             return Err(Fault::Encoding);
         }
 
-        let (is_open, open) = watch::channel(());
+        let (open_sender, open) = watch::channel(());
         let warnings = Warnings::default();
-        let warned = warnings.clone();
+        let task_warnings = warnings.clone();
         let task = tokio::spawn(async move {
-            let _is_open = is_open;
+            let _open_sender = open_sender;
             while let Some(Ok(message)) = poll_fn(|context| connection.poll_message(context)).await
             {
-                // Other warnings, such as those of a wraparound, come with every commit and say
-                // nothing about it.
-                if matches!(message, AsyncMessage::Notice(notice) if notice.routine() == Some("SyncRepWaitForLSN"))
-                {
-                    warned.0.store(true, Ordering::SeqCst);
+                if is_replication_warning(&message) {
+                    task_warnings.0.store(true, Ordering::SeqCst);
                 }
             }
         });
 
+        let probe = Probe {
+            host,
+            tls,
+            connect_timeout,
+        };
         Ok(Self {
             client,
             warnings,
-            again: has_others.then_some((host, tls, within)),
+            probe: has_other_hosts.then_some(probe),
             task,
             open,
         })
@@ -116,14 +111,15 @@ impl Connection {
     /// Returns once this host hangs, if there are others to turn to. Await it beside a statement
     /// that may be slow.
     pub fn hung(&self) -> impl Future<Output = ()> + use<> {
-        let again = self.again.clone();
+        let probe = self.probe.clone();
         async move {
-            let Some((host, tls, within)) = again else {
+            let Some(probe) = probe else {
                 return std::future::pending().await;
             };
             loop {
                 tokio::time::sleep(DOUBT_AFTER).await;
-                if timeout(within, host.connect(tls.clone())).await.is_err() {
+                let connecting = probe.host.connect(probe.tls.clone());
+                if timeout(probe.connect_timeout, connecting).await.is_err() {
                     return;
                 }
             }
@@ -136,6 +132,41 @@ impl Connection {
     }
 }
 
+/// Tries the hosts in order, and returns the first connection. Each is tried as soon as the one
+/// before it has failed, or has had its [`HEAD_START`].
+async fn first_to_connect<T, F>(
+    hosts: Vec<Config>,
+    connect: impl Fn(Config) -> F,
+) -> Result<T, Fault>
+where
+    T: Send + 'static,
+    F: Future<Output = Result<T, Fault>> + Send + 'static,
+{
+    let mut hosts = hosts.into_iter();
+    let mut attempts = JoinSet::new();
+    let mut fault = Fault::Lost;
+    loop {
+        if let Some(host) = hosts.next() {
+            attempts.spawn(connect(host));
+        }
+
+        let Ok(finished) = timeout(HEAD_START, attempts.join_next()).await else {
+            continue;
+        };
+        match finished {
+            None => return Err(fault),
+            Some(Ok(Ok(connected))) => return Ok(connected),
+            // A wrong password says more than a host that is down.
+            Some(Ok(Err(error))) if matches!(fault, Fault::Lost | Fault::Silent) => fault = error,
+            Some(_) => {}
+        }
+    }
+}
+
+/// Other warnings, such as those of a wraparound, come with every commit and say nothing about it.
+fn is_replication_warning(message: &AsyncMessage) -> bool {
+    matches!(message, AsyncMessage::Notice(notice) if notice.routine() == Some("SyncRepWaitForLSN"))
+}
 impl Drop for Connection {
     fn drop(&mut self) {
         self.task.abort();

@@ -18,7 +18,7 @@ use super::{
     target::Target,
 };
 
-/// Most shared rows that one statement reads.
+/// The most shared rows that one statement reads.
 pub const COMPANY_PAGE: usize = 500;
 
 /// Why a call failed.
@@ -64,7 +64,7 @@ pub enum State {
 }
 
 impl State {
-    /// Its word in the column `state`.
+    /// Its name in the column `state`.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
@@ -74,9 +74,16 @@ impl State {
             Self::Restoring => "restoring",
         }
     }
+
+    fn parse(name: &str) -> Option<Self> {
+        [Self::Filling, Self::Ready, Self::WentBack, Self::Restoring]
+            .into_iter()
+            .find(|state| state.as_str() == name)
+    }
 }
 
-/// What a shard's writer tells the others. It is sealed, since calls are forwarded by it.
+/// What a shard's writer announces to the other nodes. It is sealed, since it decides where calls
+/// are forwarded.
 ///
 /// It is JSON, so that nodes of different versions read what they know of it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -104,7 +111,7 @@ pub struct ShardRow {
     /// The id of the last takeover, unless that writer has stopped in order.
     pub writer: Option<String>,
     pub position: i64,
-    /// Empty until its writer has told something, or if that does not open.
+    /// Empty until its writer has announced something, or if that does not open.
     pub notice: Notice,
     /// The sum of the versions of all shared rows, which grows with each change of one.
     pub company_version: i64,
@@ -118,7 +125,7 @@ pub struct CompanyRow {
     pub value: Zeroizing<Vec<u8>>,
 }
 
-/// What the leader does to keep a commit.
+/// How the leader makes a commit durable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Replicas {
     /// How many follow it now.
@@ -140,45 +147,57 @@ pub struct Database {
 
 impl Database {
     /// Connects, and checks the schema's version and the secret. It changes nothing.
+    ///
+    /// # Errors
+    /// If the database is unreachable, or has no store of this version and this secret.
     pub fn open(target: Target, secret: Secret) -> Result<Arc<Self>, DatabaseError> {
-        let database = Self {
-            session: Mutex::new(Session::new(&target)),
-            target,
-            secret,
-        };
-        database.confirm().map(|()| Arc::new(database))
+        let database = Self::new(target, secret);
+        database.confirm()?;
+        Ok(Arc::new(database))
     }
 
-    /// Like [`Database::open`], but makes the tables if there are none. An empty schema may have
-    /// been made before.
+    /// Like [`Database::open`], but creates the tables if there are none. An empty schema may have
+    /// been created before.
     pub fn create(target: Target, secret: Secret) -> Result<Arc<Self>, DatabaseError> {
-        let database = Self {
+        let database = Self::new(target, secret);
+        database.create_tables_if_missing()?;
+        database.confirm()?;
+        Ok(Arc::new(database))
+    }
+
+    fn new(target: Target, secret: Secret) -> Self {
+        Self {
             session: Mutex::new(Session::new(&target)),
             target,
             secret,
-        };
-        let parts = database.one(schema::PARTS, &[])?;
-        if !parts.try_get::<_, bool>(1)? {
-            let create = if parts.try_get(0)? {
-                ""
-            } else {
-                "CREATE SCHEMA allod_store;"
-            };
-            let proof: String = database
-                .secret
-                .seal("proof", "", &[])
-                .iter()
-                .map(|byte| format!("{byte:02x}"))
-                .collect();
-            let format = format!(
-                "INSERT INTO allod_store.format VALUES ({}, decode('{proof}', 'hex'))",
-                schema::VERSION
-            );
-            database
-                .session()
-                .execute(&format!("{create}{}; {format}", schema::TABLES))?;
         }
-        database.confirm().map(|()| Arc::new(database))
+    }
+
+    fn create_tables_if_missing(&self) -> Result<(), DatabaseError> {
+        let parts = self.one(schema::PARTS, &[])?;
+        let has_tables: bool = parts.try_get(1)?;
+        if has_tables {
+            return Ok(());
+        }
+
+        let has_schema: bool = parts.try_get(0)?;
+        let create_schema = if has_schema {
+            ""
+        } else {
+            "CREATE SCHEMA allod_store;"
+        };
+        let sealed_proof = self.secret.seal("proof", "", &[]);
+        let proof: String = sealed_proof
+            .iter()
+            .map(|byte| format!("{byte:02x}"))
+            .collect();
+        let insert_format = format!(
+            "INSERT INTO allod_store.format VALUES ({}, decode('{proof}', 'hex'))",
+            schema::VERSION
+        );
+
+        let statements = format!("{create_schema}{}; {insert_format}", schema::TABLES);
+        Ok(self.session().execute(&statements)?)
     }
 
     /// Its hosts and name, without a password. It does not wait.
@@ -219,59 +238,42 @@ impl Database {
         } else {
             beyond_all_positions()
         };
-        Ok(!self
-            .session()
-            .query(
-                schema::ADD_SHARD,
-                &[&i32::from(shard), &position, &vault, &settings],
-            )?
-            .is_empty())
+        let parameters: Parameters<'_> = &[&i32::from(shard), &position, &vault, &settings];
+        let inserted = self.session().query(schema::ADD_SHARD, parameters)?;
+        Ok(!inserted.is_empty())
     }
 
     /// Replaces the settings of a shard that is still [`State::Filling`].
     pub fn replace_settings(&self, shard: u8, settings: &[u8]) -> Result<(), DatabaseError> {
         let sealed = self.secret.seal("settings", &shard.to_string(), settings);
-        Ok(self
-            .session()
-            .query(schema::REPLACE_SETTINGS, &[&i32::from(shard), &sealed])
-            .map(drop)?)
+        self.session()
+            .query(schema::REPLACE_SETTINGS, &[&i32::from(shard), &sealed])?;
+        Ok(())
     }
 
     /// Makes a shard [`State::WentBack`], unless somebody has committed since `row` was read.
     pub fn declare_went_back(&self, row: &ShardRow) -> Result<(), DatabaseError> {
-        Ok(self
-            .session()
-            .query(
-                schema::WENT_BACK,
-                &[&i32::from(row.shard), &(row.position + 1)],
-            )
-            .map(drop)?)
+        let parameters: Parameters<'_> = &[&i32::from(row.shard), &(row.position + 1)];
+        self.session().query(schema::WENT_BACK, parameters)?;
+        Ok(())
     }
 
-    /// How many rows a shard has. It counts them.
+    /// Counts the rows of a shard.
     pub fn rows(&self, shard: u8) -> Result<u64, DatabaseError> {
-        Ok(self
-            .one(schema::COUNT, &[&i32::from(shard)])?
-            .try_get::<_, i64>(0)?
-            .unsigned_abs())
+        let count: i64 = self.one(schema::COUNT, &[&i32::from(shard)])?.try_get(0)?;
+        Ok(count.unsigned_abs())
     }
 
     /// The settings that a shard was added with.
     pub fn settings(&self, shard: u8) -> Result<Zeroizing<Vec<u8>>, DatabaseError> {
-        self.opened(
-            "settings",
-            shard,
-            &self.one(schema::SETTINGS, &[&i32::from(shard)])?,
-        )
+        let row = self.one(schema::SETTINGS, &[&i32::from(shard)])?;
+        self.opened("settings", shard, &row)
     }
 
     /// A shard's vault, as it is now.
     pub fn vault(&self, shard: u8) -> Result<Zeroizing<Vec<u8>>, DatabaseError> {
-        self.opened(
-            "vault",
-            shard,
-            &self.one(schema::VAULT, &[&i32::from(shard)])?,
-        )
+        let row = self.one(schema::VAULT, &[&i32::from(shard)])?;
+        self.opened("vault", shard, &row)
     }
 
     /// Up to 500 of the shared rows that are not `known` with their present version.
@@ -281,45 +283,49 @@ impl Database {
     ) -> Result<Vec<CompanyRow>, DatabaseError> {
         let (names, versions): (Vec<_>, Vec<i64>) = known
             .iter()
-            .map(|(name, at)| (self.secret.blind(name), at))
+            .map(|(name, version)| (self.secret.blind(name), version))
             .unzip();
         let rows = self.session().query(
             schema::COMPANY,
             &[&names, &versions, &(COMPANY_PAGE as i64)],
         )?;
-        let opened = |row: &Row| {
-            let blinded: &str = row.try_get(0)?;
-            let version: i64 = row.try_get(1)?;
-            let damaged = || DatabaseError::Damaged("company");
-            let plain =
-                self.secret
-                    .open("company", &format!("{blinded}/{version}"), row.try_get(2)?);
-            let plain = plain.map_err(|_| damaged())?;
-            let (name, value) = plain.split_at(
-                plain
-                    .iter()
-                    .position(|byte| *byte == 0)
-                    .ok_or_else(damaged)?,
-            );
-            let name = String::from_utf8(name.to_vec()).map_err(|_| damaged())?;
-            Ok(CompanyRow {
-                name,
-                version,
-                value: Zeroizing::new(value[1..].to_vec()),
-            })
-        };
-        rows.iter().map(opened).collect()
+        rows.iter().map(|row| self.open_company_row(row)).collect()
     }
 
-    /// Writes the next version of a shared row, whose name holds no NUL. `former` is 0 for a new
-    /// one. Returns `false` if the row has another version than that.
+    /// Opens a shared row, whose plaintext is its name, a NUL and its value.
+    fn open_company_row(&self, row: &Row) -> Result<CompanyRow, DatabaseError> {
+        let damaged = || DatabaseError::Damaged("company");
+        let blinded_name: &str = row.try_get(0)?;
+        let version: i64 = row.try_get(1)?;
+        let plain = self
+            .secret
+            .open(
+                "company",
+                &format!("{blinded_name}/{version}"),
+                row.try_get(2)?,
+            )
+            .map_err(|_| damaged())?;
+
+        let separator = plain
+            .iter()
+            .position(|byte| *byte == 0)
+            .ok_or_else(damaged)?;
+        Ok(CompanyRow {
+            name: String::from_utf8(plain[..separator].to_vec()).map_err(|_| damaged())?,
+            version,
+            value: Zeroizing::new(plain[separator + 1..].to_vec()),
+        })
+    }
+
+    /// Writes the next version of a shared row, whose name holds no NUL. `former_version` is 0 for
+    /// a new one. Returns `false` if the row has another version than that.
     pub fn put_company_row(
         &self,
         name: &str,
-        former: i64,
+        former_version: i64,
         value: &[u8],
     ) -> Result<bool, DatabaseError> {
-        Ok(self.put_company_rows(&[(name, former, value)])? == [true])
+        Ok(self.put_company_rows(&[(name, former_version, value)])? == [true])
     }
 
     /// Like [`Database::put_company_row`] for each of these rows, whose names differ, in one
@@ -331,8 +337,8 @@ impl Database {
         let mut names = Vec::new();
         let mut versions = Vec::new();
         let mut values = Vec::new();
-        for (name, former, value) in rows {
-            let version = former + 1;
+        for (name, former_version, value) in rows {
+            let version = former_version + 1;
             let (blinded, sealed) = seal_company_row(&self.secret, name, version, value);
             values.push(sealed);
             names.push(blinded);
@@ -360,17 +366,15 @@ impl Database {
         if shards.iter().any(|row| row.writer.is_some()) {
             return Ok(false);
         }
-        let numbers = Vec::from_iter(shards.iter().map(|row| i32::from(row.shard)));
-        let positions = Vec::from_iter(shards.iter().map(|row| row.position));
+
+        let numbers: Vec<i32> = shards.iter().map(|row| i32::from(row.shard)).collect();
+        let positions: Vec<i64> = shards.iter().map(|row| row.position).collect();
         let mut vaults = Vec::new();
         let mut settings = Vec::new();
         for row in &shards {
-            vaults.push(new.seal("vault", &row.shard.to_string(), &self.vault(row.shard)?));
-            settings.push(new.seal(
-                "settings",
-                &row.shard.to_string(),
-                &self.settings(row.shard)?,
-            ));
+            let shard = row.shard.to_string();
+            vaults.push(new.seal("vault", &shard, &self.vault(row.shard)?));
+            settings.push(new.seal("settings", &shard, &self.settings(row.shard)?));
         }
 
         let mut known = BTreeMap::new();
@@ -388,6 +392,7 @@ impl Database {
                 former_names.push(self.secret.blind(&row.name));
                 names.push(name);
                 values.push(value);
+                // A row comes a second time only if somebody has changed it meanwhile.
                 if known.insert(row.name, row.version).is_some() {
                     return Ok(false);
                 }
@@ -407,98 +412,82 @@ impl Database {
             &values,
             &proof,
         ];
-        Ok(!self
-            .session()
-            .query(schema::REPLACE_SECRET, parameters)?
-            .is_empty())
+        let replaced = self.session().query(schema::REPLACE_SECRET, parameters)?;
+        Ok(!replaced.is_empty())
     }
 
     /// How the leader replicates.
     pub fn replicas(&self) -> Result<Replicas, DatabaseError> {
         let row = self.one(schema::REPLICAS, &[])?;
-        let synchronous = (row.try_get::<_, i64>(2)? == 0).then_some(row.try_get(1)?);
-        let following = row.try_get(0)?;
-        let is_waited_for = row.try_get(3)?;
-        let is_synced = row.try_get(4)?;
+        let hidden: i64 = row.try_get(2)?;
+        let synchronous = row.try_get(1)?;
         Ok(Replicas {
-            following,
-            synchronous,
-            is_waited_for,
-            is_synced,
+            following: row.try_get(0)?,
+            synchronous: if hidden == 0 { Some(synchronous) } else { None },
+            is_waited_for: row.try_get(3)?,
+            is_synced: row.try_get(4)?,
         })
     }
 
     /// The bytes that the rows of all shards take, with their index.
     pub fn size_bytes(&self) -> Result<u64, DatabaseError> {
-        Ok(self
-            .one(schema::SIZE, &[])?
-            .try_get::<_, i64>(0)?
-            .unsigned_abs())
+        let size: i64 = self.one(schema::SIZE, &[])?.try_get(0)?;
+        Ok(size.unsigned_abs())
     }
 
+    /// Like [`Database::shards`], but on the caller's connection.
     pub(super) fn shards_through(
         &self,
         session: &mut Session,
     ) -> Result<Vec<ShardRow>, DatabaseError> {
-        let read = |row: &Row| {
-            let shard = u8::try_from(row.try_get::<_, i32>(0)?)
-                .map_err(|_| DatabaseError::Damaged("shard"))?;
-            let word: &str = row.try_get(1)?;
-            let states = [
-                State::Filling,
-                State::Ready,
-                State::WentBack,
-                State::Restoring,
-            ];
-            let state = states
-                .into_iter()
-                .find(|one| one.as_str() == word)
-                .ok_or(DatabaseError::Damaged("state"))?;
-            let notice = row.try_get::<_, Option<&[u8]>>(4)?;
-            let notice = notice
-                .and_then(|sealed| self.secret.open("notice", &shard.to_string(), sealed).ok());
-            let notice = notice
-                .and_then(|plain| serde_json::from_slice(&plain).ok())
-                .unwrap_or_default();
-            let writer = row.try_get(2)?;
-            let position = row.try_get(3)?;
-            let company_version = row.try_get(5)?;
-
-            // No shard gets this far. Noted as a mark, such a number would stop its home for good.
-            if !(0..i64::MAX / 2).contains(&position) {
-                return Err(DatabaseError::Damaged("position"));
-            }
-
-            Ok(ShardRow {
-                shard,
-                state,
-                writer,
-                position,
-                notice,
-                company_version,
-            })
-        };
-        session
-            .query(schema::SHARDS, &[])?
-            .iter()
-            .map(read)
-            .collect()
+        let rows = session.query(schema::SHARDS, &[])?;
+        rows.iter().map(|row| self.parse_shard_row(row)).collect()
     }
 
-    /// Opens a row's first column.
+    fn parse_shard_row(&self, row: &Row) -> Result<ShardRow, DatabaseError> {
+        let shard =
+            u8::try_from(row.try_get::<_, i32>(0)?).map_err(|_| DatabaseError::Damaged("shard"))?;
+        let state = State::parse(row.try_get(1)?).ok_or(DatabaseError::Damaged("state"))?;
+        let sealed_notice: Option<&[u8]> = row.try_get(4)?;
+        let notice = sealed_notice
+            .and_then(|sealed| self.secret.open("notice", &shard.to_string(), sealed).ok())
+            .and_then(|plain| serde_json::from_slice(&plain).ok())
+            .unwrap_or_default();
+        let writer = row.try_get(2)?;
+        let position = row.try_get(3)?;
+        let company_version = row.try_get(5)?;
+
+        // No shard gets this far. Stored as a mark, such a number would stop its home for good.
+        if !(0..i64::MAX / 2).contains(&position) {
+            return Err(DatabaseError::Damaged("position"));
+        }
+
+        Ok(ShardRow {
+            shard,
+            state,
+            writer,
+            position,
+            notice,
+            company_version,
+        })
+    }
+
+    /// Decrypts a row's first value, which comes from the column `column` of this shard.
     pub(super) fn opened(
         &self,
-        name: &'static str,
+        column: &'static str,
         shard: u8,
         row: &Row,
     ) -> Result<Zeroizing<Vec<u8>>, DatabaseError> {
         self.secret
-            .open(name, &shard.to_string(), row.try_get(0)?)
-            .map_err(|_| DatabaseError::Damaged(name))
+            .open(column, &shard.to_string(), row.try_get(0)?)
+            .map_err(|_| DatabaseError::Damaged(column))
     }
 
+    /// Checks that the database has a store of this version that was created with our secret.
     fn confirm(&self) -> Result<(), DatabaseError> {
-        if !self.one(schema::PARTS, &[])?.try_get::<_, bool>(1)? {
+        let has_tables: bool = self.one(schema::PARTS, &[])?.try_get(1)?;
+        if !has_tables {
             return Err(DatabaseError::NoStore);
         }
 
@@ -518,6 +507,8 @@ impl Database {
             .map_err(|_| DatabaseError::WrongSecret)
     }
 
+    /// Runs a statement that only reads, and returns its first row. An empty result means that the
+    /// shard does not exist.
     fn one(&self, sql: &'static str, parameters: Parameters<'_>) -> Result<Row, DatabaseError> {
         let mut session = self.session();
         // The connection may have broken while it was idle, and these statements change nothing.

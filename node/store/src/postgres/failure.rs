@@ -3,7 +3,7 @@
 
 use allod_core::failure::{Failure, NodeRefusal};
 
-use super::{BadUrl, DatabaseError, Fault};
+use super::{database::DatabaseError, fault::Fault, target::BadUrl};
 
 impl From<Fault> for Failure {
     fn from(fault: Fault) -> Self {

@@ -35,7 +35,7 @@ pub enum Fault {
 }
 
 impl Fault {
-    /// The word by which the messages choose their sentence.
+    /// The name by which a message selects its sentence.
     #[must_use]
     pub fn word(&self) -> &'static str {
         match self {
@@ -94,29 +94,24 @@ impl Fault {
 impl From<tokio_postgres::Error> for Fault {
     fn from(error: tokio_postgres::Error) -> Self {
         if let Some(code) = error.code() {
-            return Self::Refused(
-                code.code()
-                    .chars()
-                    .filter(char::is_ascii_alphanumeric)
-                    .take(5)
-                    .collect(),
-            );
+            let sqlstate = code.code().chars().filter(char::is_ascii_alphanumeric);
+            return Self::Refused(sqlstate.take(5).collect());
         }
 
-        let io = error
+        let io_error = error
             .source()
             .and_then(|source| source.downcast_ref::<io::Error>());
-        match io
+        let tls_error = io_error
             .and_then(io::Error::get_ref)
-            .and_then(|inner| inner.downcast_ref::<rustls::Error>())
-        {
+            .and_then(|inner| inner.downcast_ref::<rustls::Error>());
+        match tls_error {
             Some(rustls::Error::InvalidCertificate(_)) => return Self::Certificate,
             Some(_) => return Self::Unencrypted,
             None => {}
         }
 
         // The client tells its kinds of error apart only by their text.
-        match (io.map(io::Error::kind), error.to_string().as_str()) {
+        match (io_error.map(io::Error::kind), error.to_string().as_str()) {
             (Some(io::ErrorKind::TimedOut), _) => Self::Silent,
             (None, "error performing TLS handshake") => Self::Unencrypted,
             (_, "authentication error" | "invalid configuration") => Self::Login,

@@ -8,7 +8,7 @@ use std::{collections::VecDeque, ops::Range};
 
 use allod_protocol::step::store::Row;
 
-use super::rows::end_of;
+use super::key_range::end_of;
 
 /// The fetches that are kept, which is more than one step makes, and the bytes of all but the
 /// newest.
@@ -35,21 +35,21 @@ pub(super) struct Ranges {
 
 impl Ranges {
     /// The ranges that cover these prefixes. Neighbours share one in the tables for which
-    /// `may_join` says so.
+    /// `may_join` returns true.
     pub(super) fn of(mut prefixes: Vec<Vec<u8>>, mut may_join: impl FnMut(u8) -> bool) -> Self {
         prefixes.sort_unstable();
         prefixes.dedup_by(|longer, start| longer.starts_with(start));
         let mut ranges = Self::default();
-        for table in prefixes.chunk_by(|one, other| one.first() == other.first()) {
-            match table {
-                [first, .., last]
-                    if are_neighbours(first, last, table.len()) && may_join(first[0]) =>
-                {
-                    ranges.add(first, last, table.len() * NEIGHBOUR_ROWS_MAX);
+        for same_table in prefixes.chunk_by(|a, b| a.first() == b.first()) {
+            if let [first, .., last] = same_table
+                && are_neighbours(first, last, same_table.len())
+                && may_join(first[0])
+            {
+                ranges.add(first, last, same_table.len() * NEIGHBOUR_ROWS_MAX);
+            } else {
+                for prefix in same_table {
+                    ranges.add(prefix, prefix, Fetch::ROWS_MAX);
                 }
-                _ => table
-                    .iter()
-                    .for_each(|prefix| ranges.add(prefix, prefix, Fetch::ROWS_MAX)),
             }
         }
         ranges
@@ -62,17 +62,18 @@ impl Ranges {
     }
 }
 
+/// Whether `count` sorted prefixes from `first` to `last` are dense enough to be read as one range.
 fn are_neighbours(first: &[u8], last: &[u8], count: usize) -> bool {
-    let place = |prefix: &[u8]| {
-        Some(u64::from(u16::from_be_bytes(
-            *prefix.get(1..)?.first_chunk()?,
-        )))
+    let (Some(first), Some(last)) = (leading_id_bits(first), leading_id_bits(last)) else {
+        return false;
     };
-    let width = place(last)
-        .zip(place(first))
-        .map(|(last, first)| last - first);
-    count >= NEIGHBOURS_MIN
-        && width.is_some_and(|width| width * CROWD_MIN <= (count as u64) << u16::BITS)
+    count >= NEIGHBOURS_MIN && (last - first) * CROWD_MIN <= (count as u64) << u16::BITS
+}
+
+/// The first 16 bits of the id that follows a prefix's table byte.
+fn leading_id_bits(prefix: &[u8]) -> Option<u64> {
+    let bytes = prefix.get(1..)?.first_chunk()?;
+    Some(u16::from_be_bytes(*bytes).into())
 }
 
 /// What one statement found in some [`Ranges`]. Its bytes share one buffer, since allocating each
@@ -85,7 +86,7 @@ pub(super) struct Fetch {
     rows: Vec<(Range<usize>, Range<usize>)>,
 }
 
-/// It has all rows from its start to before its end.
+/// A range of keys of which the fetch has all rows.
 struct Span {
     /// Both are in the buffer.
     start: Range<usize>,
@@ -94,8 +95,8 @@ struct Span {
 }
 
 impl Fetch {
-    /// Most rows that are fetched of one prefix, and the largest. A stranger decides how much lies
-    /// there.
+    /// The most rows that are fetched of one prefix, and the largest value. A stranger decides how
+    /// much is stored there.
     pub(super) const ROWS_MAX: usize = 16;
     pub(super) const VALUE_MAX_BYTES: u16 = 2_048;
 
@@ -106,8 +107,8 @@ impl Fetch {
     ) -> Result<Self, tokio_postgres::Error> {
         let keys: Option<Vec<&[u8]>> = answer.try_get(0)?;
         let values: Option<Vec<Option<&[u8]>>> = answer.try_get(1)?;
-        let mut found =
-            Vec::from_iter(keys.into_iter().flatten().zip(values.into_iter().flatten()));
+        let keys = keys.unwrap_or_default().into_iter();
+        let mut found: Vec<_> = keys.zip(values.unwrap_or_default()).collect();
 
         // SQL promises no order within an aggregate.
         found.sort_unstable_by_key(|(key, _)| *key);
@@ -118,9 +119,15 @@ impl Fetch {
         };
 
         // The starts lie side by side, since each read searches them.
-        let starts = Vec::from_iter(ranges.starts.iter().map(|start| fetch.keep(start)));
+        let starts: Vec<_> = ranges
+            .starts
+            .iter()
+            .map(|start| fetch.keep(start))
+            .collect();
         let mut found = found.into_iter().peekable();
         for ((start, end), limit) in starts.into_iter().zip(&ranges.ends).zip(&ranges.limits) {
+            // A value that was too large, or a row beyond the limit, ends what is known of the
+            // range.
             let first = fetch.rows.len();
             let mut first_unknown = None;
             while let Some((key, value)) = found.next_if(|(key, _)| *key < end.as_slice()) {
@@ -147,23 +154,26 @@ impl Fetch {
 
     /// Each range of which it has all rows, with those.
     pub(super) fn spans(&self) -> impl Iterator<Item = (&[u8], &[u8], Vec<Row>)> {
-        let spans = self.spans.iter().map(|span| {
-            (
-                self.at(&span.start),
-                self.at(&span.end),
-                self.copy(&span.rows),
-            )
-        });
-        spans.filter(|(start, end, _)| start < end)
+        self.spans
+            .iter()
+            .map(|span| {
+                (
+                    self.at(&span.start),
+                    self.at(&span.end),
+                    self.copy(&span.rows),
+                )
+            })
+            .filter(|(start, end, _)| start < end)
     }
 
+    /// Copies bytes to the buffer, and returns where they are.
     fn keep(&mut self, bytes: &[u8]) -> Range<usize> {
         self.bytes.extend_from_slice(bytes);
         self.bytes.len() - bytes.len()..self.bytes.len()
     }
 
-    fn at(&self, place: &Range<usize>) -> &[u8] {
-        &self.bytes[place.clone()]
+    fn at(&self, range: &Range<usize>) -> &[u8] {
+        &self.bytes[range.clone()]
     }
 
     fn copy(&self, rows: &Range<usize>) -> Vec<Row> {
@@ -189,16 +199,17 @@ pub(super) struct Fetched(VecDeque<Fetch>);
 
 impl Fetched {
     pub(super) fn add(&mut self, fetch: Fetch) {
-        let is_too_much = |older: &Self| {
-            older.0.iter().map(|one| one.bytes.len()).sum::<usize>() > OLDER_MAX_BYTES
-        };
-        while self.0.len() >= FETCHES_MAX || is_too_much(self) {
+        while self.0.len() >= FETCHES_MAX || self.size_bytes() > OLDER_MAX_BYTES {
             self.0.pop_back();
         }
         self.0.push_front(fetch);
     }
 
-    /// Forgets what it knows around a key that was written.
+    fn size_bytes(&self) -> usize {
+        self.0.iter().map(|fetch| fetch.bytes.len()).sum()
+    }
+
+    /// Drops the span around a key that was written.
     pub(super) fn forget(&mut self, key: &[u8]) {
         for fetch in &mut self.0 {
             if let Some(index) = fetch.span_of(key) {
@@ -215,18 +226,19 @@ impl Fetched {
 
     /// Those of these prefixes whose first few rows it does not know.
     pub(super) fn unknown<'a>(&self, prefixes: &'a [Vec<u8>]) -> impl Iterator<Item = &'a Vec<u8>> {
-        // Neighbours share a span, so the last one is tried first.
-        let mut last: Range<&[u8]> = &[]..&[];
+        // Neighbours share a span, so the previous one is tried first.
+        let mut covered: Range<&[u8]> = &[]..&[];
         prefixes.iter().filter(move |prefix| {
-            if last.contains(&prefix.as_slice()) && !last.end.starts_with(prefix) {
+            if covered.contains(&prefix.as_slice()) && !covered.end.starts_with(prefix) {
                 return false;
             }
             let Some((fetch, span)) = self.span_of(prefix) else {
                 return true;
             };
 
-            last = fetch.at(&span.start)..fetch.at(&span.end);
-            last.end.starts_with(prefix)
+            covered = fetch.at(&span.start)..fetch.at(&span.end);
+            let ends_inside_prefix = covered.end.starts_with(prefix);
+            ends_inside_prefix
                 && self
                     .find(prefix, &end_of(prefix), Fetch::ROWS_MAX)
                     .is_none()
@@ -239,13 +251,16 @@ impl Fetched {
             .find_map(|fetch| Some((fetch, &fetch.spans[fetch.span_of(key)?])))
     }
 
+    /// The fetch that can answer a read, and the indexes of the rows in it.
     fn find(&self, start: &[u8], end: &[u8], limit: usize) -> Option<(&Fetch, Range<usize>)> {
         let (fetch, span) = self.span_of(start)?;
         let rows = &fetch.rows[span.rows.clone()];
-        let [first, beyond] =
-            [start, end].map(|bound| rows.partition_point(|(key, _)| fetch.at(key) < bound));
-        let count = beyond.saturating_sub(first).min(limit);
-        let first = span.rows.start + first;
-        (count == limit || end <= fetch.at(&span.end)).then_some((fetch, first..first + count))
+        let count_before = |bound| rows.partition_point(|(key, _)| fetch.at(key) < bound);
+        let skipped = count_before(start);
+        let count = count_before(end).saturating_sub(skipped).min(limit);
+
+        let first = span.rows.start + skipped;
+        let is_complete = count == limit || end <= fetch.at(&span.end);
+        is_complete.then_some((fetch, first..first + count))
     }
 }

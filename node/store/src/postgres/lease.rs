@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use allod_core::lease::{Ended, LeasedShard};
 
-use super::{Pace, Shard};
+use super::shard::{Pace, Shard};
 
 impl LeasedShard for Shard {
     fn lease_length(&self) -> Duration {

@@ -4,7 +4,11 @@
 //! 36 letters. A mark is written after each commit, so it outlives the process. It is synced about
 //! once a second.
 
-use std::{fs::File, io, path::Path};
+use std::{
+    fs::File,
+    io::{self, Read},
+    path::Path,
+};
 
 use allod_platform::{
     file::{self, Positioned},
@@ -20,19 +24,15 @@ const FILE_BYTES: usize = WRITER_AT + 36;
 pub fn marks_of(home: &Path) -> io::Result<Vec<i64>> {
     let mut bytes = Vec::new();
     if let Some(file) = home::if_found(home::open_file(&home.join(MARKS_FILE)))? {
-        io::Read::read_to_end(&mut io::Read::take(file, WRITER_AT as u64), &mut bytes)?;
+        file.take(WRITER_AT as u64).read_to_end(&mut bytes)?;
     }
 
     bytes.resize(WRITER_AT, 0);
-    Ok(bytes
-        .as_chunks()
-        .0
-        .iter()
-        .copied()
-        .map(i64::from_le_bytes)
-        .collect())
+    let (marks, _) = bytes.as_chunks();
+    Ok(marks.iter().copied().map(i64::from_le_bytes).collect())
 }
 
+/// The open file, with a copy of its content.
 pub(super) struct Marks {
     file: File,
     bytes: Vec<u8>,
@@ -44,12 +44,12 @@ impl Marks {
     pub(super) fn open(home: &Path) -> io::Result<Self> {
         let file = file::private().read(true).open(home.join(MARKS_FILE))?;
         let mut bytes = Vec::new();
-        io::Read::read_to_end(&mut io::Read::take(&file, FILE_BYTES as u64), &mut bytes)?;
+        (&file).take(FILE_BYTES as u64).read_to_end(&mut bytes)?;
         if bytes.len() < FILE_BYTES {
             bytes.resize(FILE_BYTES, 0);
-            file.write_all_at(&bytes, 0)
-                .and_then(|()| file.sync_all())
-                .and_then(|()| home::sync_directory(home))?;
+            file.write_all_at(&bytes, 0)?;
+            file.sync_all()?;
+            home::sync_directory(home)?;
         }
         Ok(Self { file, bytes })
     }
@@ -60,13 +60,14 @@ impl Marks {
             .map_or(0, |bytes| i64::from_le_bytes(*bytes))
     }
 
-    /// Notes a position that the database must never fall below.
+    /// Stores a position that the database must never fall below.
     pub(super) fn raise(&mut self, shard: u8, position: i64) {
         if position > self.position(shard) {
             self.write(usize::from(shard) * 8, &position.to_le_bytes());
         }
     }
 
+    /// Whether this home last wrote under this id.
     pub(super) fn is_writer(&self, writer: &str) -> bool {
         self.bytes[WRITER_AT..] == *writer.as_bytes()
     }
@@ -80,9 +81,9 @@ impl Marks {
         self.file.try_clone()
     }
 
-    fn write(&mut self, at: usize, bytes: &[u8]) {
-        self.bytes[at..at + bytes.len()].copy_from_slice(bytes);
+    fn write(&mut self, offset: usize, bytes: &[u8]) {
+        self.bytes[offset..offset + bytes.len()].copy_from_slice(bytes);
         // The commit is durable all the same, and this process still knows the mark.
-        let _ = self.file.write_all_at(bytes, at as u64);
+        let _ = self.file.write_all_at(bytes, offset as u64);
     }
 }

@@ -6,11 +6,12 @@ use std::{
     time::Duration,
 };
 
-use allod_protocol::step::store::{Batch, KEY_MAX_BYTES, Row, Store, StoreFault, View};
+use allod_protocol::step::store::{Batch, Row, Store, StoreFault, View};
 
 use super::{
-    cache::{Cache, successor},
+    cache::Cache,
     fetched::{Fetch, Fetched, Ranges},
+    key_range::{END, end_of, successor},
     shard::{Change, Found, Shard},
 };
 
@@ -26,8 +27,6 @@ const CACHED_PREFIXES_MAX: usize = 32;
 /// After a table's rows were missing from what came ahead, its prefixes are fetched one by one for
 /// this many rounds.
 const ROUNDS_APART: u8 = 16;
-/// It is greater than every key.
-const END: [u8; KEY_MAX_BYTES + 1] = [u8::MAX; KEY_MAX_BYTES + 1];
 
 /// The rows of a shard. It must not be used before its [`Shard`] has taken over.
 ///
@@ -48,26 +47,25 @@ impl PostgresStore {
     /// The engine's name in the settings and in `status`.
     pub const ENGINE: &str = "postgres";
 
-    /// It begins with an empty cache, and does not wait.
+    /// Creates the store with an empty cache. It does not wait.
     #[must_use]
     pub fn new(shard: Arc<Shard>) -> Self {
         Self::with_cache(shard, CACHE_MAX_BYTES)
     }
 
     pub(crate) fn with_cache(shard: Arc<Shard>, max_bytes: usize) -> Self {
-        let cache = RefCell::new(Cache::new(max_bytes));
-        let rounds_apart = RefCell::new([0; 256]);
         Self {
             shard,
-            cache,
+            cache: RefCell::new(Cache::new(max_bytes)),
             fetched: RefCell::default(),
             ahead: Cell::new(None),
-            rounds_apart,
+            rounds_apart: RefCell::new([0; 256]),
         }
     }
 
+    /// Up to `limit` rows from `start` to before `end`, from memory if possible.
     fn page(&self, start: &[u8], end: &[u8], limit: usize) -> Result<Vec<Row>, StoreFault> {
-        self.shard.ended().map_or(Ok(()), Err)?;
+        self.shard.require_not_ended()?;
         if let Some(rows) = self.fetched.borrow().read(start, end, limit) {
             return Ok(rows);
         }
@@ -84,28 +82,31 @@ impl PostgresStore {
         } = self.shard.read(start, end, limit)?;
 
         // More rows may follow a full page, unless it reaches the end of the range.
-        let cut = rows
+        let page_end = rows
             .get(limit - 1)
             .map(|(last, _)| successor(last))
-            .filter(|cut| **cut < *end);
-        let known_end = cut.or(after).unwrap_or_else(|| END.to_vec());
-        cache.learn(
-            &before.as_deref().map(successor).unwrap_or_default(),
-            &known_end,
-            &rows,
-        );
+            .filter(|page_end| **page_end < *end);
+        let known_start = before.as_deref().map(successor).unwrap_or_default();
+        let known_end = page_end.or(after).unwrap_or_else(|| END.to_vec());
+        cache.learn(&known_start, &known_end, &rows);
         Ok(rows)
     }
 
     /// Receives what is being fetched ahead, or gives it up.
     fn receive_ahead(&self) {
-        if let Some(fetch) = self
-            .ahead
-            .take()
-            .and_then(|ahead| ahead.recv_timeout(AHEAD_WITHIN).ok())
+        if let Some(receiver) = self.ahead.take()
+            && let Ok(fetch) = receiver.recv_timeout(AHEAD_WITHIN)
         {
             self.fetched.borrow_mut().add(fetch);
         }
+    }
+
+    /// Whether neighbouring prefixes of this table may be read as one range in this round.
+    fn take_join_turn(&self, table: u8) -> bool {
+        let remaining = &mut self.rounds_apart.borrow_mut()[usize::from(table)];
+        let may_join = *remaining == 0;
+        *remaining = remaining.saturating_sub(1);
+        may_join
     }
 }
 
@@ -127,16 +128,17 @@ impl View for PostgresStore {
         let end = end_of(prefix);
         let mut rows = Vec::new();
         while rows.len() < limit && start < end {
-            let wanted = PAGE_ROWS.min(limit - rows.len());
+            let page_rows = PAGE_ROWS.min(limit - rows.len());
             // A walk through all tables, as for a backup, would push everything else out of the
             // cache.
             let page = match prefix {
-                [] => self.shard.read(&start, &end, wanted)?.rows,
-                _ => self.page(&start, &end, wanted)?,
+                [] => self.shard.read(&start, &end, page_rows)?.rows,
+                _ => self.page(&start, &end, page_rows)?,
             };
-            start = page
-                .get(wanted - 1)
-                .map_or_else(|| end.clone(), |(last, _)| successor(last));
+            start = match page.get(page_rows - 1) {
+                Some((last, _)) => successor(last),
+                None => end.clone(),
+            };
             rows.extend(page);
         }
         Ok(rows)
@@ -149,14 +151,13 @@ impl View for PostgresStore {
         limit: usize,
     ) -> Result<usize, StoreFault> {
         // The cache can answer for a few rows.
-        match self.scan(prefix, after, limit.min(PAGE_ROWS))?.len() {
-            PAGE_ROWS => {
-                Ok(self
-                    .shard
-                    .count(&crate::scan_start(prefix, after), &end_of(prefix), limit)?)
-            }
-            count => Ok(count),
+        let count = self.scan(prefix, after, limit.min(PAGE_ROWS))?.len();
+        if count < PAGE_ROWS {
+            return Ok(count);
         }
+
+        let start = crate::scan_start(prefix, after);
+        Ok(self.shard.count(&start, &end_of(prefix), limit)?)
     }
 
     fn is_remote(&self) -> bool {
@@ -169,15 +170,12 @@ impl View for PostgresStore {
         let mut fetched = self.fetched.borrow_mut();
         let is_not_cached =
             |start: &&Vec<u8>| cache.read(start, &end_of(start), Fetch::ROWS_MAX).is_none();
-        let ranges = Ranges::of(
-            fetched
-                .unknown(prefixes)
-                .filter(is_not_cached)
-                .cloned()
-                .collect(),
-            |_| false,
-        );
-
+        let missing = fetched
+            .unknown(prefixes)
+            .filter(is_not_cached)
+            .cloned()
+            .collect();
+        let ranges = Ranges::of(missing, |_| false);
         if ranges.starts.is_empty() {
             return Ok(());
         }
@@ -189,19 +187,16 @@ impl View for PostgresStore {
             }
             fetched.add(fetch);
         } else {
-            fetch
-                .spans()
-                .for_each(|(start, end, rows)| cache.learn(start, end, &rows));
+            for (start, end, rows) in fetch.spans() {
+                cache.learn(start, end, &rows);
+            }
         }
         Ok(())
     }
 
     fn fetch_ahead(&self, prefixes: Vec<Vec<u8>>) {
         if !prefixes.is_empty() {
-            let ranges = Ranges::of(prefixes, |table| {
-                let left = &mut self.rounds_apart.borrow_mut()[usize::from(table)];
-                std::mem::replace(left, left.saturating_sub(1)) == 0
-            });
+            let ranges = Ranges::of(prefixes, |table| self.take_join_turn(table));
             self.ahead.set(Some(self.shard.read_ranges_ahead(ranges)));
         }
     }
@@ -236,13 +231,5 @@ impl Store for PostgresStore {
 
     fn engine(&self) -> &'static str {
         Self::ENGINE
-    }
-}
-
-/// The first key after all that begin with this prefix.
-pub(super) fn end_of(prefix: &[u8]) -> Vec<u8> {
-    match prefix.iter().rposition(|byte| *byte < u8::MAX) {
-        Some(last) => [&prefix[..last], &[prefix[last] + 1]].concat(),
-        None => END.to_vec(),
     }
 }

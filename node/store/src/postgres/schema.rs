@@ -12,11 +12,14 @@ pub(super) const TABLES: &str = "
     CREATE TABLE allod_store.format (version int NOT NULL, proof bytea NOT NULL);
     CREATE TABLE allod_store.shard (
         shard int PRIMARY KEY CHECK (shard BETWEEN 0 AND 255), state text NOT NULL, writer uuid,
-        position bigint NOT NULL, vault bytea NOT NULL, settings bytea NOT NULL, notice bytea) WITH (fillfactor = 10);
-    CREATE TABLE allod_store.sealed (shard int, key bytea, value bytea NOT NULL, PRIMARY KEY (shard, key))
+        position bigint NOT NULL, vault bytea NOT NULL, settings bytea NOT NULL, \
+            notice bytea) WITH (fillfactor = 10);
+    CREATE TABLE allod_store.sealed (shard int, key bytea, value bytea NOT NULL, \
+        PRIMARY KEY (shard, key))
         WITH (fillfactor = 90);
     ALTER TABLE allod_store.sealed ALTER value SET STORAGE EXTERNAL;
-    CREATE TABLE allod_store.company (name text PRIMARY KEY, version bigint NOT NULL, value bytea NOT NULL)";
+    CREATE TABLE allod_store.company (name text PRIMARY KEY, version bigint NOT NULL, \
+        value bytea NOT NULL)";
 
 /// Whether the schema exists, and whether its tables do.
 pub(super) const PARTS: &str = "
@@ -32,7 +35,8 @@ pub(super) const SHARDS: &str = "
 pub(super) const VAULT: &str = "SELECT vault FROM allod_store.shard WHERE shard = $1";
 pub(super) const SETTINGS: &str = "SELECT settings FROM allod_store.shard WHERE shard = $1";
 pub(super) const ADD_SHARD: &str = "
-    INSERT INTO allod_store.shard (shard, state, position, vault, settings) VALUES ($1, 'filling', $2, $3, $4)
+    INSERT INTO allod_store.shard (shard, state, position, vault, settings) \
+        VALUES ($1, 'filling', $2, $3, $4)
     ON CONFLICT DO NOTHING RETURNING shard";
 pub(super) const REPLACE_SETTINGS: &str =
     "UPDATE allod_store.shard SET settings = $2 WHERE shard = $1 AND state = 'filling'";
@@ -41,7 +45,8 @@ pub(super) const COUNT: &str = "SELECT count(*) FROM allod_store.sealed WHERE sh
 /// `$3` is the position that stood still, and `$4` the next one. It may be sent again.
 pub(super) const TAKE_OVER: &str = "
     UPDATE allod_store.shard SET writer = $2::text::uuid, position = $4, state = $6, notice = NULL
-    WHERE shard = $1 AND (position = $3 AND state = $5 OR position = $4 AND writer = $2::text::uuid) RETURNING vault";
+    WHERE shard = $1 AND (position = $3 AND state = $5 OR position = $4 \
+        AND writer = $2::text::uuid) RETURNING vault";
 
 /// `$3` is the next position. It may be sent again, and returns no row to a writer that is fenced.
 /// Each deleted key is looked up by itself, since without statistics the planner would read the
@@ -51,12 +56,16 @@ pub(super) const TAKE_OVER: &str = "
 /// which would miss a row that it deletes if that row had moved.
 pub const COMMIT: &str = "
     WITH fence AS (
-        UPDATE allod_store.shard SET position = $3, vault = coalesce($7, vault), notice = coalesce($8, notice),
+        UPDATE allod_store.shard SET position = $3, vault = coalesce($7, vault), \
+            notice = coalesce($8, notice),
             state = coalesce($9, state)
-        WHERE shard = $1 AND writer = $2::text::uuid AND position IN ($3::bigint - 1, $3) RETURNING shard),
+        WHERE shard = $1 AND writer = $2::text::uuid AND position IN ($3::bigint - 1, $3) \
+            RETURNING shard),
     put AS (
-        INSERT INTO allod_store.sealed SELECT shard, k, v FROM fence, unnest($4::bytea[], $5::bytea[]) x(k, v)
-        ON CONFLICT (shard, key) DO UPDATE SET value = excluded.value WHERE sealed.value <> excluded.value),
+        INSERT INTO allod_store.sealed SELECT shard, k, v \
+            FROM fence, unnest($4::bytea[], $5::bytea[]) x(k, v)
+        ON CONFLICT (shard, key) DO UPDATE SET value = excluded.value \
+            WHERE sealed.value <> excluded.value),
     gone AS (
         DELETE FROM allod_store.sealed WHERE ctid = ANY(ARRAY(
             SELECT (SELECT ctid FROM allod_store.sealed WHERE shard = $1 AND key = k)
@@ -71,7 +80,8 @@ pub(super) const RELEASE: &str =
 /// writer that is fenced.
 pub(super) const READ: &str = "
     SELECT r.keys, r.values,
-        (SELECT key FROM allod_store.sealed WHERE shard = $1 AND key < $4 ORDER BY key DESC LIMIT 1),
+        (SELECT key FROM allod_store.sealed WHERE shard = $1 AND key < $4 \
+            ORDER BY key DESC LIMIT 1),
         (SELECT key FROM allod_store.sealed WHERE shard = $1 AND key >= $5 ORDER BY key LIMIT 1)
     FROM allod_store.shard, (
         SELECT array_agg(key) AS keys, array_agg(value) AS values FROM (
@@ -84,9 +94,11 @@ pub(super) const READ: &str = "
 /// from `$3` to `$8`.
 pub(super) const READ_RANGES: &str = "
     SELECT r.keys, r.values FROM allod_store.shard, (
-        SELECT array_agg(key) AS keys, array_agg(CASE WHEN octet_length(value) <= $7 THEN value END) AS values
+        SELECT array_agg(key) AS keys, \
+            array_agg(CASE WHEN octet_length(value) <= $7 THEN value END) AS values
         FROM unnest($4::bytea[], $5::bytea[], $6::bigint[]) x(first, beyond, most), LATERAL (
-            SELECT key, value FROM allod_store.sealed WHERE shard = $1 AND key >= first AND key < beyond
+            SELECT key, value FROM allod_store.sealed WHERE shard = $1 AND key >= first \
+                AND key < beyond
             ORDER BY key LIMIT most) y) r
     WHERE shard = $1 AND writer = $2::text::uuid AND position BETWEEN $3 AND $8";
 
@@ -106,11 +118,13 @@ pub(super) const SIZE: &str = "SELECT pg_total_relation_size('allod_store.sealed
 
 pub(super) const COMPANY: &str = "
     SELECT name, version, value FROM allod_store.company
-    WHERE (name, version) NOT IN (SELECT * FROM unnest($1::text[], $2::bigint[])) ORDER BY name LIMIT $3";
+    WHERE (name, version) NOT IN (SELECT * FROM unnest($1::text[], $2::bigint[])) \
+        ORDER BY name LIMIT $3";
 /// Writes each row whose version is the next one, and returns the names of those.
 pub(super) const PUT_COMPANY: &str = "
     WITH x AS (SELECT * FROM unnest($1::text[], $2::bigint[], $3::bytea[]) x(name, version, value)),
-    added AS (INSERT INTO allod_store.company SELECT * FROM x WHERE version = 1 ON CONFLICT DO NOTHING RETURNING name),
+    added AS (INSERT INTO allod_store.company SELECT * FROM x WHERE version = 1 \
+        ON CONFLICT DO NOTHING RETURNING name),
     changed AS (
         UPDATE allod_store.company c SET version = x.version, value = x.value FROM x
         WHERE c.name = x.name AND c.version = x.version - 1 RETURNING c.name)
@@ -122,14 +136,19 @@ pub(super) const PUT_COMPANY: &str = "
 pub(super) const REPLACE_SECRET: &str = "
     WITH locked AS (SELECT shard, position FROM allod_store.shard FOR UPDATE),
     idle AS (
-        SELECT FROM (SELECT coalesce(array_agg(position ORDER BY shard), '{}') AS positions FROM locked) x
-        WHERE positions = $2::bigint[] AND (SELECT coalesce(sum(version), 0) FROM allod_store.company)::bigint = $5),
+        SELECT FROM (SELECT coalesce(array_agg(position ORDER BY shard), '{}') AS positions \
+            FROM locked) x
+        WHERE positions = $2::bigint[] AND (SELECT coalesce(sum(version), 0) \
+            FROM allod_store.company)::bigint = $5),
     shards AS (
-        UPDATE allod_store.shard s SET vault = x.vault, settings = x.settings, notice = NULL, position = s.position + 1
-        FROM idle, unnest($1::int[], $3::bytea[], $4::bytea[]) x(shard, vault, settings) WHERE s.shard = x.shard),
+        UPDATE allod_store.shard s \
+            SET vault = x.vault, settings = x.settings, notice = NULL, position = s.position + 1
+        FROM idle, unnest($1::int[], $3::bytea[], $4::bytea[]) x(shard, vault, settings) \
+            WHERE s.shard = x.shard),
     shared AS (
         UPDATE allod_store.company c SET name = x.name, value = x.value
-        FROM idle, unnest($6::text[], $7::text[], $8::bytea[]) x(former, name, value) WHERE c.name = x.former)
+        FROM idle, unnest($6::text[], $7::text[], $8::bytea[]) x(former, name, value) \
+            WHERE c.name = x.former)
     UPDATE allod_store.format SET proof = $9 FROM idle RETURNING version";
 
 /// A role without `pg_monitor` sees the replicas, but not how they follow.

@@ -27,11 +27,13 @@ impl Secret {
         } else {
             length
         };
-        (length >= SECRET_MIN_BYTES).then(|| {
-            let mut key = Zeroizing::new([0; 32]);
-            hkdf(b"allod/store/1", &[&content[..length]], &[], &mut *key);
-            Self(SecretKey::from_bytes(*key))
-        })
+        if length < SECRET_MIN_BYTES {
+            return None;
+        }
+
+        let mut key = Zeroizing::new([0; 32]);
+        hkdf(b"allod/store/1", &[&content[..length]], &[], &mut *key);
+        Some(Self(SecretKey::from_bytes(*key)))
     }
 
     /// A key for another use, such as calls between shards.
@@ -43,10 +45,8 @@ impl Secret {
 
     /// Hides the name of a shared row.
     pub(super) fn blind(&self, name: &str) -> String {
-        format!(
-            "{:032x}",
-            u128::from_be_bytes(hmac16(&self.derive("names"), &[name.as_bytes()]))
-        )
+        let tag = hmac16(&self.derive("names"), &[name.as_bytes()]);
+        format!("{:032x}", u128::from_be_bytes(tag))
     }
 
     /// Seals a column's value, so that it opens in no other column or row.
@@ -61,6 +61,7 @@ impl Secret {
         )
     }
 
+    /// Opens what [`Self::seal`] sealed for this column and row.
     pub(super) fn open(
         &self,
         column: &str,

@@ -21,7 +21,8 @@ const ANSWER_WITHIN_MAX: Duration = Duration::from_secs(256);
 /// pile up behind one that waits for a replica. Before the tables have statistics, the planner
 /// would read them whole.
 const SETTINGS: &str = "
-    SELECT set_config('synchronous_commit', 'on', false) WHERE current_setting('synchronous_commit') <> 'remote_apply';
+    SELECT set_config('synchronous_commit', 'on', false) \
+        WHERE current_setting('synchronous_commit') <> 'remote_apply';
     SET client_min_messages = warning;
     SET default_transaction_isolation = 'read committed';
     SET lock_timeout = '4s';
@@ -46,6 +47,28 @@ struct Open {
     prepared: HashMap<&'static str, Statement>,
 }
 
+impl Open {
+    async fn connect(target: &Target) -> Result<Self, Fault> {
+        Ok(Self {
+            connection: Connection::open(target).await?,
+            prepared: HashMap::new(),
+        })
+    }
+
+    /// Runs a statement, which is prepared at its first use.
+    async fn query(
+        &mut self,
+        sql: &'static str,
+        parameters: Parameters<'_>,
+    ) -> Result<Vec<Row>, Fault> {
+        let client = &self.connection.client;
+        if !self.prepared.contains_key(sql) {
+            self.prepared.insert(sql, client.prepare(sql).await?);
+        }
+        Ok(client.query(&self.prepared[sql], parameters).await?)
+    }
+}
+
 impl Session {
     pub(super) fn new(target: &Target) -> Self {
         let mut target = target.clone();
@@ -67,17 +90,7 @@ impl Session {
         sql: &'static str,
         parameters: Parameters<'_>,
     ) -> Result<Vec<Row>, Fault> {
-        self.run(
-            async |Open {
-                       connection,
-                       prepared,
-                   }| {
-                if !prepared.contains_key(sql) {
-                    prepared.insert(sql, connection.client.prepare(sql).await?);
-                }
-                Ok(connection.client.query(&prepared[sql], parameters).await?)
-            },
-        )
+        self.run(async |open| open.query(sql, parameters).await)
     }
 
     /// Runs several statements as one transaction.
@@ -90,42 +103,39 @@ impl Session {
         self.open = None;
     }
 
+    /// Connects if necessary, and blocks until `work` is done. After a fault the connection is
+    /// closed.
     fn run<T>(
         &mut self,
         work: impl AsyncFnOnce(&mut Open) -> Result<T, Fault>,
     ) -> Result<T, Fault> {
         let runtime = match &mut self.runtime {
             Some(runtime) => runtime,
-            none => none.insert(
-                Builder::new_current_thread()
-                    .enable_all()
-                    .build()
-                    .map_err(|_| Fault::Lost)?,
-            ),
+            empty => {
+                let runtime = Builder::new_current_thread().enable_all().build();
+                empty.insert(runtime.map_err(|_| Fault::Lost)?)
+            }
         };
 
         let outcome = runtime.block_on(async {
-            let (mut open, is_new) = match self.open.take() {
-                Some(open) => (open, false),
-                None => (
-                    Open {
-                        connection: Connection::open(&self.target).await?,
-                        prepared: HashMap::new(),
-                    },
-                    true,
-                ),
+            let is_new = self.open.is_none();
+            let mut open = match self.open.take() {
+                Some(open) => open,
+                None => Open::connect(&self.target).await?,
             };
 
-            let answered = async {
+            let answering = async {
                 if is_new {
                     open.connection.client.batch_execute(SETTINGS).await?;
                 }
                 work(&mut open).await
             };
-            let answer = timeout(self.answer_within, answered).await.map_err(|_| {
+            let Ok(answer) = timeout(self.answer_within, answering).await else {
                 self.answer_within = (self.answer_within * 2).min(ANSWER_WITHIN_MAX);
-                Fault::Silent
-            })??;
+                return Err(Fault::Silent);
+            };
+            let answer = answer?;
+
             open.connection.warnings.confirm_none()?;
             self.open = Some(open);
             self.answer_within = ANSWER_WITHIN;

@@ -16,7 +16,7 @@ use std::{
         atomic::{AtomicBool, AtomicU64, Ordering},
     },
     thread,
-    time::{Duration, Instant, SystemTime},
+    time::{Duration, Instant},
 };
 
 use allod_core::lease::Ended;
@@ -27,6 +27,7 @@ use self::writing::Writer;
 pub(super) use self::writing::{Change, Found};
 use super::{
     database::{Database, DatabaseError, Notice, ShardRow, State},
+    dual_instant::DualInstant,
     marks::Marks,
     schema,
     session::Session,
@@ -56,11 +57,11 @@ impl Default for Pace {
     }
 }
 
-/// What a node that does not write has seen of its shard.
+/// What a node that does not write has observed of its shard.
 pub enum Watched {
     /// It writes from now on. These are the bytes of the vault.
     TakenOver(Zeroizing<Vec<u8>>),
-    /// Another node has committed since the last look.
+    /// Another node has committed since the last poll.
     Written,
     /// The position stands still, but not yet for long enough.
     Still,
@@ -74,7 +75,7 @@ pub enum Watched {
 #[derive(Clone, Debug)]
 pub struct Member {
     pub row: ShardRow,
-    /// Whether a writer has committed within a lease's time. At the first look, any writer counts.
+    /// Whether a writer has committed within a lease's time. At the first poll, any writer counts.
     pub is_up: bool,
 }
 
@@ -96,8 +97,7 @@ pub struct Shard {
     pace: Pace,
     /// Held for the whole of a statement, and while the database is away.
     writer: Mutex<Writer>,
-    /// A connection of its own, so that looking at the shards and reading ahead never delay a
-    /// commit.
+    /// A connection of its own, so that polling the shards and reading ahead never delay a commit.
     looking: Mutex<Session>,
     /// Never held during a statement.
     known: Mutex<Known>,
@@ -105,18 +105,18 @@ pub struct Shard {
     calls: Calls,
 }
 
+/// What this node knows about its shard and the others.
 struct Known {
     marks: Marks,
-    /// When the last confirmed commit began. The monotonic clock may stand still while a machine
-    /// sleeps.
-    renewed: Option<(Instant, SystemTime)>,
+    /// When the last confirmed commit began.
+    renewed: Option<DualInstant>,
     ended: Option<Ended>,
     /// Each shard, and since when its position was read without a change or a fault.
     members: Vec<(ShardRow, Instant)>,
     notice: Notice,
     is_notice_sent: bool,
     last_look: Option<Look>,
-    /// The last look whose shared rows this writer has adopted.
+    /// The last poll whose shared rows this writer has adopted.
     adopted: Option<Look>,
 }
 
@@ -139,14 +139,13 @@ impl Shard {
         pace: Pace,
     ) -> io::Result<Arc<Self>> {
         let marks = Marks::open(home)?;
-        let notice = Notice::default();
-        let synced = marks.file()?;
+        let marks_file = marks.file()?;
         let known = Known {
             marks,
             renewed: None,
             ended: None,
             members: Vec::new(),
-            notice,
+            notice: Notice::default(),
             is_notice_sent: false,
             last_look: None,
             adopted: None,
@@ -169,66 +168,71 @@ impl Shard {
             pace.heartbeat / 4,
             Self::beat,
         )?;
+
+        let poll_and_sync = move |shard: &Self| {
+            if shard.is_writer() {
+                let _ = shard.look();
+            }
+            let _ = marks_file.sync_data();
+        };
         every(
             "shards",
             Arc::downgrade(&shard),
             pace.heartbeat,
-            move |shard| {
-                if shard.is_writer() {
-                    let _ = shard.look();
-                }
-                let _ = synced.sync_data();
-            },
+            poll_and_sync,
         )?;
         Ok(shard)
     }
 
-    /// Looks at the shard once, and takes it over if nobody writes it. Call it about twice a
-    /// second.
+    /// Polls the shard once, and takes it over if nobody writes it. Call it about twice a second.
     ///
     /// A writer that stopped in order, or that was an earlier process of this home, is not waited
     /// for.
     pub fn watch(&self) -> Result<Watched, Ended> {
-        let before = self
+        let previous_position = self
             .known()
             .member(self.number)
             .map(|(row, _)| row.position);
-        let own = match self.look_at_own() {
-            Ok(own) => own,
+        let (row, unchanged_since) = match self.look_at_own() {
+            Ok(Some(own)) => own,
+            Ok(None) => {
+                let has_existed = self.known().marks.position(self.number) > 0;
+                if has_existed {
+                    return Err(self.end(Ended::WentBack));
+                }
+                return Ok(Watched::Unknown(DatabaseError::NoShard));
+            }
             Err(error) => return Ok(Watched::Unknown(error)),
         };
-        let Some((row, since)) = own else {
-            let is_gone = self.known().marks.position(self.number) > 0;
-            return if is_gone {
-                Err(self.end(Ended::WentBack))
-            } else {
-                Ok(Watched::Unknown(DatabaseError::NoShard))
-            };
+
+        match row.state {
+            State::WentBack | State::Restoring => return Err(self.end(Ended::WentBack)),
+            State::Filling => return Ok(Watched::Filling),
+            State::Ready => {}
+        }
+
+        if !self.has_foreign_writer(&row) || unchanged_since.elapsed() >= self.pace.takeover {
+            // The takeover misses if a commit got in between, which may be the last one of this
+            // home's killed process. The next poll shows that.
+            let vault = self.take_over(&row, row.position + 1, State::Ready)?;
+            Ok(vault.map_or(Watched::Still, Watched::TakenOver))
+        } else if previous_position.is_some_and(|previous| previous != row.position) {
+            Ok(Watched::Written)
+        } else {
+            Ok(Watched::Still)
+        }
+    }
+
+    /// Whether the shard has a writer that is not an earlier process of this home.
+    fn has_foreign_writer(&self, row: &ShardRow) -> bool {
+        let Some(writer) = &row.writer else {
+            return false;
         };
 
-        let is_own = |writer: &String| {
-            let marks = &self.known().marks;
-            // A copy of a running home has the same id, and falls behind within seconds.
-            marks.is_writer(writer) && row.position <= marks.position(self.number) + 1
-        };
-        match row.state {
-            State::WentBack | State::Restoring => Err(self.end(Ended::WentBack)),
-            State::Filling => Ok(Watched::Filling),
-            State::Ready
-                if row.writer.as_ref().is_none_or(is_own)
-                    || since.elapsed() >= self.pace.takeover =>
-            {
-                // What got in between may be the last commit of this home's killed process. The
-                // next look shows that.
-                Ok(self
-                    .take_over(&row, row.position + 1, State::Ready)?
-                    .map_or(Watched::Still, Watched::TakenOver))
-            }
-            State::Ready if before.is_some_and(|before| before != row.position) => {
-                Ok(Watched::Written)
-            }
-            State::Ready => Ok(Watched::Still),
-        }
+        // A copy of a running home has the same id, and falls behind within seconds.
+        let marks = &self.known().marks;
+        let is_own = marks.is_writer(writer) && row.position <= marks.position(self.number) + 1;
+        !is_own
     }
 
     /// Reads all shards, and stops each one that is behind what this home has seen of it.
@@ -236,61 +240,69 @@ impl Shard {
         self.look_at_own().map(drop)
     }
 
-    /// Returns the own shard from this very look. Another thread's look may fail next, and leave no
-    /// members.
+    /// Like [`Self::look`], and returns our own shard from this very poll. Another thread's poll
+    /// may fail next, and leave no members.
     fn look_at_own(&self) -> Result<Option<(ShardRow, Instant)>, DatabaseError> {
         let mut session = lock(&self.looking);
         // The marks are taken first, since a commit may raise one while the rows are on their way.
-        let marks = {
+        let marks: Vec<i64> = {
             let known = self.known();
-            Vec::from_iter((0..=u8::MAX).map(|shard| known.marks.position(shard)))
+            (0..=u8::MAX)
+                .map(|shard| known.marks.position(shard))
+                .collect()
         };
-        let began = (Instant::now(), SystemTime::now());
-        let rows = self.database.shards_through(&mut session).and_then(|rows| {
-            let is_behind = |row: &&ShardRow| row.position < marks[usize::from(row.shard)];
-            let behind = Vec::from_iter(
-                rows.iter()
-                    .filter(is_behind)
-                    .filter(|row| row.state != State::WentBack),
-            );
-            for row in &behind {
-                // A former leader that is cut off can't confirm this, so its stale rows raise no
-                // alarm.
-                session.query(
-                    schema::WENT_BACK,
-                    &[&i32::from(row.shard), &marks[usize::from(row.shard)]],
-                )?;
-            }
+        let began = DualInstant::now();
+        let rows = self.load_and_stop_rewound(&mut session, &marks);
 
-            if behind.is_empty() {
-                Ok(rows)
-            } else {
-                self.database.shards_through(&mut session)
-            }
-        });
         let mut known = self.known();
         let now = Instant::now();
-
-        // The writers could not commit either, and get their time again once the database is back.
-        let before = std::mem::take(&mut known.members);
+        // After a fault no members remain. The writers could not commit either, and get their time
+        // again once the database is back.
+        let previous = std::mem::take(&mut known.members);
         for row in rows? {
             known.last_look = Some(Look {
                 version: row.company_version,
                 began,
             });
             known.marks.raise(row.shard, row.position - IN_DOUBT_MAX);
-            let same = before
+
+            let unchanged_since = previous
                 .iter()
-                .find(|(old, _)| (old.shard, old.position) == (row.shard, row.position));
-            known
-                .members
-                .push((row, same.map_or(now, |(_, since)| *since)));
+                .find(|(old, _)| old.shard == row.shard && old.position == row.position)
+                .map_or(now, |(_, since)| *since);
+            known.members.push((row, unchanged_since));
         }
         Ok(known.member(self.number))
     }
 
-    /// All shards at the last look, which a writer takes every second. It is empty while the
-    /// database is away. It does not wait.
+    /// Loads all shards, after making each one that is behind its mark [`State::WentBack`].
+    fn load_and_stop_rewound(
+        &self,
+        session: &mut Session,
+        marks: &[i64],
+    ) -> Result<Vec<ShardRow>, DatabaseError> {
+        let rows = self.database.shards_through(session)?;
+
+        let mut has_stopped_any = false;
+        for row in &rows {
+            let mark = marks[usize::from(row.shard)];
+            if row.position < mark && row.state != State::WentBack {
+                // A former leader that is cut off can't confirm this, so its stale rows raise no
+                // alarm.
+                session.query(schema::WENT_BACK, &[&i32::from(row.shard), &mark])?;
+                has_stopped_any = true;
+            }
+        }
+
+        if has_stopped_any {
+            self.database.shards_through(session)
+        } else {
+            Ok(rows)
+        }
+    }
+
+    /// All shards at the last poll, which a writer makes every second. It is empty while the
+    /// database is unreachable. It does not wait.
     #[must_use]
     pub fn members(&self) -> Vec<Member> {
         let member = |(row, since): &(ShardRow, Instant)| {
@@ -305,7 +317,7 @@ impl Shard {
         self.known().members.iter().map(member).collect()
     }
 
-    /// Changes what this node tells the others with its next commit. It does not wait.
+    /// Changes what this node announces to the others with its next commit. It does not wait.
     pub fn tell(&self, change: impl FnOnce(&mut Notice)) {
         let mut known = self.known();
         let before = known.notice.clone();
@@ -328,8 +340,7 @@ impl Shard {
         if known.ended.is_some() {
             return None;
         }
-        let (running, wall) = known.renewed?;
-        Some(running.elapsed().max(wall.elapsed().unwrap_or_default()))
+        Some(known.renewed?.elapsed())
     }
 
     /// Whether this node has taken over, and has not learned of its end. It does not wait.
@@ -368,9 +379,16 @@ impl Shard {
         &self.calls
     }
 
-    /// Notes the end. The first reason stays.
+    /// Ends this node's use of the shard, and returns the reason. The first reason stays.
     fn end(&self, ended: Ended) -> Ended {
         self.known().ended.get_or_insert(ended).clone()
+    }
+
+    pub(super) fn require_not_ended(&self) -> Result<(), Ended> {
+        match self.ended() {
+            Some(ended) => Err(ended),
+            None => Ok(()),
+        }
     }
 
     fn known(&self) -> MutexGuard<'_, Known> {
@@ -386,12 +404,12 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 fn every(
     name: &str,
     shard: Weak<Shard>,
-    pause: Duration,
+    interval: Duration,
     work: impl Fn(&Shard) + Send + 'static,
 ) -> io::Result<()> {
     let repeat = move || {
         loop {
-            thread::sleep(pause);
+            thread::sleep(interval);
             match shard.upgrade() {
                 Some(shard) if shard.ended().is_none() => work(&shard),
                 _ => return,

@@ -3,7 +3,12 @@
 //! TLS is never used unverified. Beyond this machine every `sslmode` means `verify-full`, except
 //! `disable` and `verify-ca`. On this machine a URL that does not insist on TLS goes without it.
 
-use std::{net::IpAddr, path::PathBuf, sync::Arc, time::Duration};
+use std::{
+    net::IpAddr,
+    path::{Path, PathBuf},
+    sync::Arc,
+    time::Duration,
+};
 
 use allod_protocol::sharing::mirror::DatabaseUrl;
 use rustls::{
@@ -12,6 +17,7 @@ use rustls::{
         WebPkiServerVerifier,
         danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier},
     },
+    crypto::CryptoProvider,
     pki_types::{CertificateDer, ServerName, UnixTime, pem::PemObject},
 };
 use tokio_postgres::{
@@ -51,6 +57,47 @@ pub struct Target {
     checks_name: bool,
 }
 
+/// A URL, with the options apart that the client does not understand: `sslrootcert`, and some
+/// values of `sslmode`.
+struct SplitUrl {
+    config: Config,
+    ssl_mode: Option<String>,
+    root_file: Option<String>,
+}
+
+impl SplitUrl {
+    fn parse(url: &str) -> Result<Self, BadUrl> {
+        // A password may hold a question mark.
+        let host_start = url.find('@').unwrap_or(0);
+        let query_start = url[host_start..]
+            .find('?')
+            .map_or(url.len(), |offset| host_start + offset);
+        let (base, query) = url.split_at(query_start);
+
+        let mut ssl_mode = None;
+        let mut root_file = None;
+        let mut others = Vec::new();
+        let pairs = query.trim_start_matches('?').split('&');
+        for pair in pairs.filter(|pair| !pair.is_empty()) {
+            let (key, value) = pair.split_once('=').ok_or(BadUrl("options"))?;
+            match decoded(key).as_deref() {
+                Some("sslmode") => ssl_mode = Some(decoded(value).ok_or(BadUrl("sslmode"))?),
+                Some("sslrootcert") => root_file = Some(decoded(value).ok_or(BadUrl("roots"))?),
+                _ => others.push(pair),
+            }
+        }
+
+        base.parse::<Config>().map_err(|_| BadUrl("shape"))?;
+        let rest = Zeroizing::new(format!("{base}?{}", others.join("&")));
+        let config = rest.parse().map_err(|_| BadUrl("options"))?;
+        Ok(Self {
+            config,
+            ssl_mode,
+            root_file,
+        })
+    }
+}
+
 impl Target {
     /// Parses a URL. A refusal quotes nothing of it, since a password with a stray `@` can end up
     /// in any part.
@@ -61,83 +108,42 @@ impl Target {
             return Err(BadUrl("shape"));
         }
 
-        // The client knows neither `sslrootcert` nor all words of `sslmode`, so these two are taken
-        // out first.
-        let host_at = url.find('@').unwrap_or(0);
-        let (base, query) = url.split_at(
-            url[host_at..]
-                .find('?')
-                .map_or(url.len(), |at| host_at + at),
-        );
-        let mut mode = None;
-        let mut roots = None;
-        let mut others = Vec::new();
-
-        for pair in query
-            .trim_start_matches('?')
-            .split('&')
-            .filter(|pair| !pair.is_empty())
-        {
-            let (key, value) = pair.split_once('=').ok_or(BadUrl("options"))?;
-            match decoded(key).as_deref() {
-                Some("sslmode") => mode = Some(decoded(value).ok_or(BadUrl("sslmode"))?),
-                Some("sslrootcert") => roots = Some(decoded(value).ok_or(BadUrl("roots"))?),
-                _ => others.push(pair),
-            }
-        }
-
-        base.parse::<Config>().map_err(|_| BadUrl("shape"))?;
-        let rest = Zeroizing::new(format!("{base}?{}", others.join("&")));
-        let mut config: Config = rest.parse().map_err(|_| BadUrl("options"))?;
-        if config.get_hosts().is_empty() && config.get_hostaddrs().is_empty() {
+        let SplitUrl {
+            mut config,
+            ssl_mode,
+            root_file,
+        } = SplitUrl::parse(url)?;
+        if count_hosts(&config) == 0 {
             config.host(NO_HOST);
         }
 
-        let insists = roots.is_some() || config.get_channel_binding() == ChannelBinding::Require;
-        let roots = roots.filter(|roots| roots != "system").map(PathBuf::from);
-        let checks_name = mode.as_deref() != Some("verify-ca");
-
-        // Without the name, a public root would vouch for anybody.
-        if roots
-            .as_ref()
-            .map_or(!checks_name, |file| file.is_relative())
-        {
+        let insists_on_tls =
+            root_file.is_some() || config.get_channel_binding() == ChannelBinding::Require;
+        let roots = root_file.filter(|file| file != "system").map(PathBuf::from);
+        let checks_name = ssl_mode.as_deref() != Some("verify-ca");
+        let are_roots_usable = match &roots {
+            Some(file) => !file.is_relative(),
+            // Without the name, a public root would vouch for anybody.
+            None => checks_name,
+        };
+        if !are_roots_usable {
             return Err(BadUrl("roots"));
         }
 
-        let is_encrypted = match mode.as_deref() {
+        let is_encrypted = match ssl_mode.as_deref() {
             Some("disable") => false,
-            None | Some("allow" | "prefer") => insists || !is_local(&config),
+            None | Some("allow" | "prefer") => insists_on_tls || !is_local(&config),
             Some("require" | "verify-ca" | "verify-full") => true,
             Some(_) => return Err(BadUrl("sslmode")),
         };
-
         // PostgreSQL has no TLS on a Unix socket, and libpq ignores `sslmode` there.
-        let is_socket = config.get_hostaddrs().is_empty()
-            && config
-                .get_hosts()
-                .iter()
-                .all(|host| name(host).starts_with('/'));
-        config.ssl_mode(if is_encrypted && !is_socket {
-            SslMode::Require
+        if is_encrypted && !uses_only_sockets(&config) {
+            config.ssl_mode(SslMode::Require);
         } else {
-            SslMode::Disable
-        });
-
-        if config.get_connect_timeout().is_none() {
-            config.connect_timeout(if count_hosts(&config) > 1 {
-                CONNECT_TO_EACH_WITHIN
-            } else {
-                CONNECT_WITHIN
-            });
-        }
-        if config.get_application_name().is_none() {
-            config.application_name("allod");
-        }
-        if count_hosts(&config) > 1 {
-            config.target_session_attrs(TargetSessionAttrs::ReadWrite);
+            config.ssl_mode(SslMode::Disable);
         }
 
+        apply_defaults(&mut config);
         Ok(Self {
             config,
             roots,
@@ -149,35 +155,21 @@ impl Target {
     #[must_use]
     pub fn place(&self) -> String {
         let config = &self.config;
-        let named = config.get_hosts().iter().map(name);
-        let numbered = Vec::from_iter(config.get_hostaddrs().iter().map(IpAddr::to_string));
-        let hosts = if numbered.is_empty() {
-            named.collect()
-        } else {
-            numbered
+        let hosts: Vec<String> = match config.get_hostaddrs() {
+            [] => config.get_hosts().iter().map(name).collect(),
+            addresses => addresses.iter().map(IpAddr::to_string).collect(),
         };
-        let port = |index: usize| {
-            config
-                .get_ports()
-                .get(index)
-                .or(config.get_ports().first())
-                .map_or(PORT, |one| *one)
-        };
+        let endpoints: Vec<String> = hosts
+            .iter()
+            .enumerate()
+            .map(|(index, host)| format!("{host}:{}", port_of(config, index).unwrap_or(PORT)))
+            .collect();
 
-        let hosts = Vec::from_iter(
-            hosts
-                .iter()
-                .enumerate()
-                .map(|(index, host)| format!("{host}:{}", port(index))),
-        );
-        format!(
-            "{}/{}",
-            hosts.join(","),
-            config
-                .get_dbname()
-                .or(config.get_user())
-                .unwrap_or_default()
-        )
+        let database = config
+            .get_dbname()
+            .or(config.get_user())
+            .unwrap_or_default();
+        format!("{}/{database}", endpoints.join(","))
     }
 
     /// Whether both are known to lead to the same rows. A pooler may choose the database by the
@@ -222,19 +214,7 @@ impl Target {
             None => Arc::new(
                 rustls_platform_verifier::Verifier::new(provider).map_err(|_| Fault::Roots)?,
             ),
-            Some(file) => {
-                let mut roots = RootCertStore::empty();
-                let found = CertificateDer::pem_file_iter(file).map_err(|_| Fault::Roots)?;
-                roots.add_parsable_certificates(found.map_while(Result::ok));
-                let verifier =
-                    WebPkiServerVerifier::builder_with_provider(Arc::new(roots), provider).build();
-                let verifier = verifier.map_err(|_| Fault::Roots)?;
-                if self.checks_name {
-                    verifier
-                } else {
-                    Arc::new(AnyName(verifier))
-                }
-            }
+            Some(file) => self.verifier_from_file(file, provider)?,
         };
 
         Ok(builder
@@ -242,6 +222,57 @@ impl Target {
             .with_custom_certificate_verifier(verifier)
             .with_no_client_auth())
     }
+
+    /// A verifier that trusts only the roots in this PEM file.
+    fn verifier_from_file(
+        &self,
+        file: &Path,
+        provider: Arc<CryptoProvider>,
+    ) -> Result<Arc<dyn ServerCertVerifier>, Fault> {
+        let certificates = CertificateDer::pem_file_iter(file).map_err(|_| Fault::Roots)?;
+        let mut roots = RootCertStore::empty();
+        roots.add_parsable_certificates(certificates.map_while(Result::ok));
+
+        let verifier = WebPkiServerVerifier::builder_with_provider(Arc::new(roots), provider)
+            .build()
+            .map_err(|_| Fault::Roots)?;
+        if self.checks_name {
+            Ok(verifier)
+        } else {
+            Ok(Arc::new(AnyName(verifier)))
+        }
+    }
+}
+
+fn apply_defaults(config: &mut Config) {
+    let has_several_hosts = count_hosts(config) > 1;
+    if config.get_connect_timeout().is_none() {
+        config.connect_timeout(if has_several_hosts {
+            CONNECT_TO_EACH_WITHIN
+        } else {
+            CONNECT_WITHIN
+        });
+    }
+    if config.get_application_name().is_none() {
+        config.application_name("allod");
+    }
+    if has_several_hosts {
+        config.target_session_attrs(TargetSessionAttrs::ReadWrite);
+    }
+}
+
+fn uses_only_sockets(config: &Config) -> bool {
+    config.get_hostaddrs().is_empty()
+        && config
+            .get_hosts()
+            .iter()
+            .all(|host| name(host).starts_with('/'))
+}
+
+/// The port of the host with this index. A single port holds for all hosts.
+fn port_of(config: &Config, index: usize) -> Option<u16> {
+    let ports = config.get_ports();
+    ports.get(index).or(ports.first()).copied()
 }
 
 fn count_hosts(config: &Config) -> usize {
@@ -249,35 +280,52 @@ fn count_hosts(config: &Config) -> usize {
 }
 
 /// The settings for one of the hosts. The client can't remove a host, so all else is copied.
-fn of_host(all: &Config, index: usize) -> Config {
-    let mut one = Config::new();
-    all.get_hosts().get(index).map(|host| one.host(name(host)));
-    all.get_hostaddrs()
-        .get(index)
-        .map(|address| one.hostaddr(*address));
-    all.get_ports()
-        .get(index)
-        .or(all.get_ports().first())
-        .map(|port| one.port(*port));
-    all.get_user().map(|user| one.user(user));
-    all.get_password().map(|password| one.password(password));
-    all.get_dbname().map(|database| one.dbname(database));
-    all.get_options().map(|options| one.options(options));
-    all.get_application_name()
-        .map(|name| one.application_name(name));
-    all.get_tcp_user_timeout()
-        .map(|time| one.tcp_user_timeout(*time));
-    all.get_keepalives_interval()
-        .map(|time| one.keepalives_interval(time));
-    all.get_keepalives_retries()
-        .map(|retries| one.keepalives_retries(retries));
-    one.keepalives(all.get_keepalives())
-        .keepalives_idle(all.get_keepalives_idle());
-    one.ssl_mode(all.get_ssl_mode())
-        .ssl_negotiation(all.get_ssl_negotiation());
-    one.channel_binding(all.get_channel_binding())
-        .target_session_attrs(all.get_target_session_attrs());
-    one
+fn of_host(source: &Config, index: usize) -> Config {
+    let mut config = Config::new();
+    if let Some(host) = source.get_hosts().get(index) {
+        config.host(name(host));
+    }
+    if let Some(address) = source.get_hostaddrs().get(index) {
+        config.hostaddr(*address);
+    }
+    if let Some(port) = port_of(source, index) {
+        config.port(port);
+    }
+
+    if let Some(user) = source.get_user() {
+        config.user(user);
+    }
+    if let Some(password) = source.get_password() {
+        config.password(password);
+    }
+    if let Some(database) = source.get_dbname() {
+        config.dbname(database);
+    }
+    if let Some(options) = source.get_options() {
+        config.options(options);
+    }
+    if let Some(application) = source.get_application_name() {
+        config.application_name(application);
+    }
+
+    if let Some(timeout) = source.get_tcp_user_timeout() {
+        config.tcp_user_timeout(*timeout);
+    }
+    if let Some(interval) = source.get_keepalives_interval() {
+        config.keepalives_interval(interval);
+    }
+    if let Some(retries) = source.get_keepalives_retries() {
+        config.keepalives_retries(retries);
+    }
+
+    config
+        .keepalives(source.get_keepalives())
+        .keepalives_idle(source.get_keepalives_idle())
+        .ssl_mode(source.get_ssl_mode())
+        .ssl_negotiation(source.get_ssl_negotiation())
+        .channel_binding(source.get_channel_binding())
+        .target_session_attrs(source.get_target_session_attrs());
+    config
 }
 
 /// Undoes percent-encoding, with the client's own decoder.
@@ -297,7 +345,7 @@ fn name(host: &Host) -> String {
 
 /// Whether every connection stays on this machine.
 fn is_local(config: &Config) -> bool {
-    let is_here = |host: &Host| {
+    let is_local_host = |host: &Host| {
         let name = name(host);
         name.starts_with('/')
             || name == "localhost"
@@ -306,7 +354,7 @@ fn is_local(config: &Config) -> bool {
                 .is_ok_and(|address: IpAddr| address.is_loopback())
     };
     match config.get_hostaddrs() {
-        [] => config.get_hosts().iter().all(is_here),
+        [] => config.get_hosts().iter().all(is_local_host),
         addresses => addresses.iter().all(IpAddr::is_loopback),
     }
 }

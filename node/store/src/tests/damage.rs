@@ -15,7 +15,7 @@ use std::{
 use allod_protocol::step::store::{Batch, StoreFault};
 use sha2::{Digest, Sha256};
 
-use super::{EngineName, as_child, child, finish, open};
+use super::{EngineName, IfMissing, as_child, child, finish, open};
 
 const ROWS: u32 = 3_000;
 const PAGE_BYTES: u64 = 4096;
@@ -48,7 +48,7 @@ fn repeated(bytes: &[u8], length: usize) -> Vec<u8> {
 
 /// Fills a store, and copies its files to `killed` while it is open, as a kill would leave them.
 fn fill(engine: EngineName, dir: &Path, killed: &Path, rows: u32) {
-    let mut store = open(engine, dir, false).unwrap();
+    let mut store = open(engine, dir, IfMissing::Create).unwrap();
     for from in (0..rows).step_by(100) {
         let mut batch = Batch::new();
         for number in from..from + 100 {
@@ -133,7 +133,7 @@ impl Outcomes {
     /// Opens a damaged store, reads every row, and counts the outcome.
     fn read(&mut self, engine: EngineName, dir: &Path) -> String {
         let read = || {
-            let store = open(engine, dir, true)?;
+            let store = open(engine, dir, IfMissing::Fail)?;
             let mut missing = 0;
             let mut wrong = 0;
             for number in 0..ROWS {
@@ -207,7 +207,7 @@ fn try_all(engine: EngineName, dir: &Path) -> Outcomes {
                 );
             }
         }
-        drop(open(engine, sound, true).unwrap());
+        drop(open(engine, sound, IfMissing::Fail).unwrap());
     }
 
     println!("{outcomes:?}");
@@ -252,7 +252,7 @@ fn a_redb_too_large_to_check_at_each_open_is_found_damaged_by_its_check() {
     let dir = tempfile::tempdir().unwrap();
     let sound = dir.path().join("sound");
     let long = |number: u32| repeated(&value(number), 20_000);
-    let mut store = open(EngineName::Redb, &sound, false).unwrap();
+    let mut store = open(EngineName::Redb, &sound, IfMissing::Create).unwrap();
     for from in (0..1_000).step_by(100) {
         let mut batch = Batch::new();
         for number in from..from + 100 {
@@ -270,7 +270,7 @@ fn a_redb_too_large_to_check_at_each_open_is_found_damaged_by_its_check() {
         let damaged = tempfile::tempdir_in(&dir).unwrap();
         copy(&sound, damaged.path());
         damage.apply(&damaged.path().join("store.redb"));
-        if let Ok(store) = open(EngineName::Redb, damaged.path(), true) {
+        if let Ok(store) = open(EngineName::Redb, damaged.path(), IfMissing::Fail) {
             opened += 1;
             let intact = (0..1_000).all(|number| store.get(&key(number)) == Ok(Some(long(number))));
             assert!(intact || store.check().is_err(), "{damage:?}");

@@ -10,7 +10,7 @@ use std::{
 use allod_platform::home;
 use allod_protocol::step::store::StoreFault;
 
-use super::{EngineName, ON_DISK, as_child, assert_no_blobs, child, finish, open, put};
+use super::{EngineName, IfMissing, ON_DISK, as_child, assert_no_blobs, child, finish, open, put};
 use crate::{rollback::Former, shutdown_mark};
 
 const ACKNOWLEDGEMENTS: &str = "acknowledgements";
@@ -95,7 +95,7 @@ fn a_sync_that_began_after_the_last_write_ends_before_each_acknowledgement() {
     const NAME: &str =
         "durability::a_sync_that_began_after_the_last_write_ends_before_each_acknowledgement";
     if let Some((dir, engine)) = as_child() {
-        let mut store = open(engine, &dir.join("store"), false).unwrap();
+        let mut store = open(engine, &dir.join("store"), IfMissing::Create).unwrap();
         let mut acknowledgements = File::create(dir.join(ACKNOWLEDGEMENTS)).unwrap();
         for number in 0..COMMITS {
             store.commit(&put(&key(number), &value(number))).unwrap();
@@ -158,7 +158,7 @@ fn a_new_store_is_on_the_disk_with_its_name_before_anybody_relies_on_it() {
     const NAME: &str =
         "durability::a_new_store_is_on_the_disk_with_its_name_before_anybody_relies_on_it";
     if let Some((dir, engine)) = as_child() {
-        let store = open(engine, &dir.join("store"), false).unwrap();
+        let store = open(engine, &dir.join("store"), IfMissing::Create).unwrap();
         fs::write(dir.join(ACKNOWLEDGEMENTS), "").unwrap();
         drop(store);
         return;
@@ -375,7 +375,7 @@ fn what_was_put_back_after_an_open_that_failed_stays_so_after_a_power_cut() {
 /// Commits in the child until a commit fails. It acknowledges the successful ones, and reports what
 /// the store answers afterwards.
 fn commit_until_failure(dir: &Path, engine: EngineName) {
-    let mut store = open(engine, &dir.join("store"), true).unwrap();
+    let mut store = open(engine, &dir.join("store"), IfMissing::Fail).unwrap();
     let mut acknowledgements = File::create(dir.join(ACKNOWLEDGEMENTS)).unwrap();
     for number in 0..COMMITS_MAX {
         if let Err(fault) = store.commit(&put(&key(number), &value(number))) {
@@ -419,7 +419,7 @@ fn failing(test: &str, inject: &str, expected: &str) {
     for engine in ON_DISK {
         let dir = tempfile::tempdir().unwrap();
         let store_dir = dir.path().join("store");
-        drop(open(engine, &store_dir, false).unwrap());
+        drop(open(engine, &store_dir, IfMissing::Create).unwrap());
         let before = ["strace", "-f", "-qq", "-o", "/dev/null", "-e", inject];
         let output = finish(&mut child(&before, test, engine, dir.path()));
         assert!(output.status.success(), "{engine} {output:?}");
@@ -431,7 +431,7 @@ fn failing(test: &str, inject: &str, expected: &str) {
 
         let acknowledged = acknowledged(dir.path());
         assert!(!acknowledged.is_empty());
-        let store = open(engine, &store_dir, true).unwrap();
+        let store = open(engine, &store_dir, IfMissing::Fail).unwrap();
         for number in acknowledged {
             assert_eq!(
                 store.get(&key(number)).unwrap(),
@@ -489,13 +489,13 @@ fn a_store_whose_disk_is_full_says_so_and_acknowledges_nothing_more() {
 fn a_lock_that_is_held_for_a_moment_is_waited_for() {
     for engine in ON_DISK {
         let dir = tempfile::tempdir().unwrap();
-        let mut held = open(engine, dir.path(), false).unwrap();
+        let mut held = open(engine, dir.path(), IfMissing::Create).unwrap();
         held.commit(&put(b"key", b"value")).unwrap();
         let holder = std::thread::spawn(move || {
             std::thread::sleep(std::time::Duration::from_millis(150));
             drop(held);
         });
-        let store = open(engine, dir.path(), true).unwrap();
+        let store = open(engine, dir.path(), IfMissing::Fail).unwrap();
         assert_eq!(
             store.get(b"key").unwrap().as_deref(),
             Some(&b"value"[..]),

@@ -12,7 +12,7 @@ use std::{
 use allod_protocol::step::store::{Batch, Counted, Store, StoreFault};
 
 use super::{
-    EngineName, ON_DISK,
+    EngineName, IfMissing, ON_DISK,
     damage::{Damage, copy},
     ended_cleanly, open, put,
 };
@@ -30,7 +30,7 @@ fn late(number: u8) -> Vec<u8> {
 fn killed(engine: EngineName, dir: &Path, rows: u32) -> (PathBuf, Box<dyn Store>) {
     let live = dir.join("live");
     let killed = dir.join("killed");
-    let mut store = open(engine, &live, false).unwrap();
+    let mut store = open(engine, &live, IfMissing::Create).unwrap();
     for from in (0..rows).step_by(500) {
         let mut batch = Batch::new();
         (from..from + 500)
@@ -39,7 +39,7 @@ fn killed(engine: EngineName, dir: &Path, rows: u32) -> (PathBuf, Box<dyn Store>
     }
 
     drop(store);
-    let mut store = open(engine, &live, true).unwrap();
+    let mut store = open(engine, &live, IfMissing::Fail).unwrap();
     for number in 0..LATE {
         store.commit(&put(&late(number), &[number; 300])).unwrap();
     }
@@ -73,7 +73,7 @@ fn files(dir: &Path) -> Vec<(String, Vec<u8>)> {
 /// Reads the whole store, and returns `None` if nothing is missing.
 fn loss(engine: EngineName, dir: &Path) -> Option<StoreFault> {
     let read = || -> Result<bool, StoreFault> {
-        let store = open(engine, dir, true)?;
+        let store = open(engine, dir, IfMissing::Fail)?;
         store.check()?;
         (0..LATE).try_fold(true, |all, number| {
             Ok(all && store.get(&late(number))? == Some(vec![number; 300]))
@@ -213,7 +213,7 @@ fn an_unreadable_snapshot_stays_where_something_is_lost_or_nothing_can_be_proved
             }
 
             let before = files(&damaged);
-            let fault = open(EngineName::Sled, &damaged, true).err();
+            let fault = open(EngineName::Sled, &damaged, IfMissing::Fail).err();
             assert!(
                 matches!(fault, Some(StoreFault::Damaged { .. })),
                 "{}: {fault:?}",
@@ -232,7 +232,12 @@ fn an_unreadable_snapshot_stays_where_something_is_lost_or_nothing_can_be_proved
 fn a_log_whose_segments_were_used_again_needs_no_snapshot() {
     let dir = tempfile::tempdir().unwrap();
     for round in 0..3 {
-        let mut store = open(EngineName::Sled, dir.path(), round > 0).unwrap();
+        let if_missing = if round > 0 {
+            IfMissing::Fail
+        } else {
+            IfMissing::Create
+        };
+        let mut store = open(EngineName::Sled, dir.path(), if_missing).unwrap();
         for turn in 0..100 {
             let mut batch = put(&late(turn % LATE), &[turn % LATE; 300]);
             batch.put(vec![b'x', turn % 5], vec![turn; 60_000]);
@@ -310,11 +315,11 @@ fn a_second_process_that_finds_the_store_in_use_changes_nothing_of_it() {
     for engine in ON_DISK {
         let outside = tempfile::tempdir().unwrap();
         let dir = outside.path().join("store");
-        let mut store = open(engine, &dir, false).unwrap();
+        let mut store = open(engine, &dir, IfMissing::Create).unwrap();
         store.commit(&put(b"first", b"1")).unwrap();
         let second = {
             let dir = dir.clone();
-            std::thread::spawn(move || open(engine, &dir, true).err())
+            std::thread::spawn(move || open(engine, &dir, IfMissing::Fail).err())
         };
 
         // A snapshot that the first process may still be writing must stay. This is sled's name for
@@ -338,8 +343,8 @@ fn a_second_process_that_finds_the_store_in_use_changes_nothing_of_it() {
         );
 
         drop(store);
-        let store =
-            open(engine, &dir, true).unwrap_or_else(|fault| panic!("{engine:?}: {fault:?}"));
+        let store = open(engine, &dir, IfMissing::Fail)
+            .unwrap_or_else(|fault| panic!("{engine:?}: {fault:?}"));
         for number in 0..LATE {
             assert_eq!(
                 store.get(&late(number)).unwrap().as_deref(),
@@ -359,7 +364,7 @@ fn a_second_process_that_finds_the_store_in_use_changes_nothing_of_it() {
 fn a_large_store_is_counted_while_it_is_in_use() {
     let dir = tempfile::tempdir().unwrap();
     let (killed, _live) = killed(EngineName::Sled, dir.path(), 100_000);
-    let mut store = open(EngineName::Sled, &killed, true).unwrap();
+    let mut store = open(EngineName::Sled, &killed, IfMissing::Fail).unwrap();
     let mut pieces = 0;
     while store.count_on().unwrap() == Counted::SoFar {
         // Change, add and remove rows on both sides of the verification's position.
@@ -384,7 +389,7 @@ fn a_large_store_is_counted_while_it_is_in_use() {
 fn a_large_store_that_was_not_counted_to_its_end_is_counted_again() {
     let dir = tempfile::tempdir().unwrap();
     let (killed, _live) = killed(EngineName::Sled, dir.path(), 100_000);
-    let mut store = open(EngineName::Sled, &killed, true).unwrap();
+    let mut store = open(EngineName::Sled, &killed, IfMissing::Fail).unwrap();
     assert_eq!(store.count_on(), Ok(Counted::SoFar));
     drop(store);
     assert!(!ended_cleanly(&killed));
@@ -394,7 +399,7 @@ fn a_large_store_that_was_not_counted_to_its_end_is_counted_again() {
 fn a_row_that_is_not_the_latest_is_damage() {
     for length in [300, 9_000] {
         let dir = tempfile::tempdir().unwrap();
-        let mut store = open(EngineName::Sled, dir.path(), false).unwrap();
+        let mut store = open(EngineName::Sled, dir.path(), IfMissing::Create).unwrap();
         store.commit(&put(b"granted", &vec![1; length])).unwrap();
         drop(store);
         let below = || {
@@ -409,7 +414,7 @@ fn a_row_that_is_not_the_latest_is_damage() {
             .map(Result::unwrap)
             .filter(|(key, _)| key.len() > 1)
             .collect();
-        let mut store = open(EngineName::Sled, dir.path(), true).unwrap();
+        let mut store = open(EngineName::Sled, dir.path(), IfMissing::Fail).unwrap();
         store.commit(&put(b"granted", &vec![2; length])).unwrap();
         drop(store);
         let db = below();
@@ -417,7 +422,7 @@ fn a_row_that_is_not_the_latest_is_damage() {
             .into_iter()
             .for_each(|(key, stored)| drop(db.insert(key, stored).unwrap()));
         drop(db);
-        let fault = open(EngineName::Sled, dir.path(), true).err();
+        let fault = open(EngineName::Sled, dir.path(), IfMissing::Fail).err();
         let detail = "rows are missing, or are not the latest".to_owned();
         assert_eq!(fault, Some(StoreFault::Damaged { detail }), "{length}");
     }

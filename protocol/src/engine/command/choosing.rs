@@ -34,11 +34,13 @@ impl Means for Live {
         peer: &Relationship,
         terms: Terms,
     ) -> StepResult<GrantId> {
-        Ok(self.lend(tx, peer, terms)?.0.shown)
+        let (grant, _) = self.lend(tx, peer, terms)?;
+        Ok(grant.shown)
     }
 }
 
 impl Live {
+    /// Chooses an offer for a wish. The reply waits for the seller, if it is a peer already.
     pub(super) fn choose(
         &mut self,
         tx: &mut Tx<'_>,
@@ -46,16 +48,17 @@ impl Live {
         choice: ChooseOffer,
     ) -> StepResult<()> {
         let (seller, is_lent) = wishes::choose(tx, self, choice)?;
-        let mut telling = Vec::new();
+        let mut deliveries = Vec::new();
         if let Some(id) = seller {
             let peer = Relationship::load(tx, id)?;
-            telling.push(self.telling_newest(tx, &peer)?);
+            deliveries.push(self.telling_newest(tx, &peer)?);
         }
         self.waits
-            .tell(tx, ticket, ChooseOffer::output(is_lent), telling);
+            .tell(tx, ticket, ChooseOffer::output(is_lent), deliveries);
         Ok(())
     }
 
+    /// Handles a person's choice of one of our offers, and dials them to pair.
     pub(super) fn take_choice(&mut self, tx: &mut Tx<'_>, post: &[u8]) -> StepResult<ChoiceIs> {
         let Some(invitation) = offers::open_choice(tx, post)? else {
             return Ok(ChoiceIs::Refused);
@@ -65,13 +68,15 @@ impl Live {
             Ok(begun) => begun,
             Err(verdict) => return Ok(verdict),
         };
+
         let outbound_id = self.outbound_id();
         self.pairings.on_outbound(outbound_id, id);
         boxes::dial_chooser(tx, outbound_id, &scanned)?;
         Ok(ChoiceIs::Waiting)
     }
 
-    /// Opens a session with a person who chose us, in which they confirm. No person of ours will.
+    /// Opens a session with a person who chose our offer, in which they confirm the pairing. Nobody
+    /// on our side compares words.
     pub(in crate::engine) fn greet_chooser(
         &mut self,
         tx: &mut Tx<'_>,
@@ -94,7 +99,7 @@ impl Live {
                 self.decline_pairing(tx, link, &request)
             }
             Ok(_) | Err(StepError::Refused(_)) => {}
-            Err(stop) => return Err(stop),
+            Err(error) => return Err(error),
         }
         Ok(())
     }

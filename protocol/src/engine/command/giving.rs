@@ -4,7 +4,7 @@
 //! need one grant. It covers only the fields that this command has named, so no other record about
 //! the customer goes with it.
 //!
-//! After a restore, no gift can be made to a customer who has not been heard, since her statement
+//! After a restore, no gift can be made to a customer who has not reconnected, since her statement
 //! would end it. Her record is written all the same, and its gift is owed until then.
 
 use std::collections::BTreeSet;
@@ -17,7 +17,7 @@ use crate::{
     exchanges::rekey,
     model::{
         audit::Deed,
-        id::RelationshipId,
+        id::{GrantId, RelationshipId},
         limits::SELECTORS_MAX,
         path::{FieldName, FieldPath, Kind, RecordPath, Selector},
         purpose::Purpose,
@@ -43,8 +43,18 @@ use crate::{
     },
 };
 
+/// How a gift names the fields of a record.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum GiftScope {
+    /// By their full paths.
+    Record,
+    /// As `KIND/*/FIELD`, which also serves later records of the kind.
+    Column,
+}
+
 impl Live {
-    /// Returns the deliveries to wait for. There are none if nothing changed.
+    /// Writes a record about a customer, or about everybody, and gives it. Returns the deliveries
+    /// to wait for. There are none if nothing changed.
     pub(super) fn give_record(
         &mut self,
         tx: &mut Tx<'_>,
@@ -55,101 +65,82 @@ impl Live {
         if !about::is_companys(tx)? {
             return Err(Refusal::OnlyCompaniesGive {}.into());
         }
-        let record = items.first().map(|item| &item.path.record);
-        let record = record.filter(|record| items.iter().all(|item| item.path.record == **record));
-        let record = record.ok_or(Refusal::GiftEmpty {})?;
-        if record.kind.is_reserved() {
-            return Err(Refusal::ReservedKind {
-                kind: record.kind.to_string(),
-            }
-            .into());
-        }
-        if record.id.as_str() == "me" {
-            return Err(Refusal::GiftOwnDetails {
-                record: record.to_string(),
-            }
-            .into());
-        }
+
+        let record = givable_record(items)?;
         let is_check = record.kind.as_str() == CHECK;
-        if is_check && peer == EVERYBODY {
-            return Err(Refusal::BadCheck {}.into());
-        }
         if peer == EVERYBODY {
-            refuse_taken(tx, record, Whose::Everybody)?;
-            // This names no recipient, so it goes only under a `*` that somebody granted by hand.
-            let written = record::set(tx, items)?;
-            return match about::whose(tx, record)? {
-                Whose::Everybody => self.tell_changes(tx, &written, &[]),
-                _ => self.tell_changes(tx, &written, &[(record.clone(), Whose::Everybody)]),
-            };
+            if is_check {
+                return Err(Refusal::BadCheck {}.into());
+            }
+            return self.give_to_everybody(tx, record, items);
         }
+
         let peer = self.recipient(tx, peer)?;
         refuse_taken(tx, record, Whose::Peer(peer.id))?;
-        let mut ours = Grant::with(tx, peer.id)?;
-        ours.retain(|grant| grant.direction == Direction::Given);
-        let (selectors, is_by_column) = match still_to_give(tx, &peer, &ours, record, items) {
+        let given = grants_given_to(tx, &peer)?;
+        let (selectors, scope) = match still_to_give(tx, &peer, &given, record, items) {
             // The company keeps the result of its check, also if the customer wants no copy.
-            Err(StepError::Refused(Refusal::GiftRefused { .. })) if is_check => (Vec::new(), false),
+            Err(StepError::Refused(Refusal::GiftRefused { .. })) if is_check => {
+                (Vec::new(), GiftScope::Record)
+            }
             other => other?,
         };
 
-        let written = write(tx, record, items, &peer, is_by_column)?;
+        let written = write(tx, record, items, &peer, scope)?;
         if is_check {
             checks::require_whole(tx, record, items)?;
             audit::note_deed(tx, peer.id, Deed::Checked);
         }
-        // Only this customer can follow the record, so the grants of all others are never read.
-        let mut followers = Followers::among(
-            ours.iter()
-                .filter(|grant| !grant.is_over())
-                .map(|grant| grant.id),
-        );
-        let mut marked = BTreeSet::new();
-        for one in written.iter().filter(|one| !one.unchanged) {
-            marked.extend(followers.mark(tx, &one.path, None, Whose::Peer(peer.id), |_, _| true)?);
-            if one.made_record {
-                marked.extend(followers.mark(
-                    tx,
-                    &record.field(FieldName::id()),
-                    None,
-                    Whose::Peer(peer.id),
-                    |_, _| true,
-                )?);
-            }
+        let marked = mark_changes_due(tx, &peer, &given, record, &written)?;
+        let mut deliveries = self.cut_marked(tx, marked)?;
 
-            tx.happened(WatchEvent {
-                path: Some(one.path.text()),
-                ..WatchEvent::new("field_changed", tx.wall())
-            });
-        }
-        let mut telling = self.cut_marked(tx, marked)?;
         if peer.state == PeerState::Restored {
-            if is_by_column {
+            if scope == GiftScope::Column {
                 owe(tx, &peer, items, &purpose)?;
             } else if !selectors.is_empty() {
                 return Err(Refusal::NotHeardYet { peer: peer.petname }.into());
             }
 
-            let later = Telling {
+            let postponed = Telling {
                 sequence: None,
                 posting: Posting::No,
                 ..self.telling_newest(tx, &peer)?
             };
-            return Ok(Vec::from_iter(
-                written.iter().any(|one| !one.unchanged).then_some(later),
-            ));
+            let has_changes = written.iter().any(|field| !field.unchanged);
+            return Ok(if has_changes {
+                vec![postponed]
+            } else {
+                Vec::new()
+            });
         }
+
         if !selectors.is_empty() {
-            self.make_gift(tx, &peer, selectors, purpose, is_by_column)?;
-            if telling.iter().all(|earlier| earlier.sequence.is_some()) {
-                telling = vec![self.telling_newest(tx, &peer)?];
+            self.make_gift(tx, &peer, selectors, purpose, scope)?;
+            if deliveries.iter().all(|earlier| earlier.sequence.is_some()) {
+                deliveries = vec![self.telling_newest(tx, &peer)?];
             }
         }
-        Ok(telling)
+        Ok(deliveries)
     }
 
-    /// The customer of this name, who is paired or has not been heard since a restore that the
-    /// company has approved.
+    /// Writes a record for all customers. It names no recipient, so it is delivered only under a
+    /// `*` that somebody granted by hand.
+    fn give_to_everybody(
+        &mut self,
+        tx: &mut Tx<'_>,
+        record: &RecordPath,
+        items: &[SetItem],
+    ) -> StepResult<Vec<Telling>> {
+        refuse_taken(tx, record, Whose::Everybody)?;
+        let written = record::set(tx, items)?;
+        match about::whose(tx, record)? {
+            Whose::Everybody => self.tell_changes(tx, &written, &[]),
+            _ => self.tell_changes(tx, &written, &[(record.clone(), Whose::Everybody)]),
+        }
+    }
+
+    /// Finds the customer of this name. She must be paired, or not have reconnected since a restore
+    /// that the company has reviewed.
     fn recipient(&mut self, tx: &mut Tx<'_>, name: &str) -> StepResult<Relationship> {
         match Relationship::paired(tx, name) {
             Err(StepError::Refused(Refusal::PeerRestored { .. })) => {}
@@ -160,53 +151,53 @@ impl Live {
         match Turn::of(tx, &peer)? {
             Turn::Unreviewed => return Err(Refusal::GiftsUnreviewed {}.into()),
             Turn::Unheard => return Ok(peer),
-            // The job has not come this far yet.
+            // The background job has not reached this customer yet.
             Turn::GoesOn => self.give_again(tx, &mut peer)?,
             Turn::ByHand => {}
         }
         Relationship::paired(tx, name)
     }
 
+    /// Grants these selectors for good, and starts to deliver them.
     fn make_gift(
         &mut self,
         tx: &mut Tx<'_>,
         peer: &Relationship,
         selectors: Vec<Selector>,
         purpose: Purpose,
-        is_by_column: bool,
+        scope: GiftScope,
     ) -> StepResult<()> {
-        let until = None;
-        let lease = None;
-        let ask = None;
-        let agreement = None;
         let terms = Terms {
             selectors,
             purpose,
             mode: Mode::Give,
-            until,
-            lease,
-            ask,
-            agreement,
+            until: None,
+            lease: None,
+            ask: None,
+            agreement: None,
         };
-
         let gift = Grant {
-            is_record_by_record: is_by_column,
+            is_record_by_record: scope == GiftScope::Column,
             ..give(tx, peer, terms)?
         };
+
         gift.save(tx);
-        self.deliver_new(tx, peer, gift).map(drop)
+        self.deliver_new(tx, peer, gift)?;
+        Ok(())
     }
 
-    /// One step of the job that follows the review. Returns where to go on.
+    /// Resumes the gifts to one page of customers, after the company has reviewed its restore.
+    /// Returns the cursor of the next page.
     pub(in crate::engine) fn give_again_to_some(
         &mut self,
         tx: &mut Tx<'_>,
         after: Option<RelationshipId>,
     ) -> StepResult<Option<RelationshipId>> {
-        /// Each customer costs a few signatures.
-        const AT_ONCE: usize = 32;
-        let page = Relationship::page(tx, after, AT_ONCE)?;
-        let next = page.get(AT_ONCE - 1).map(|peer| peer.id);
+        /// Small, because each customer costs a few signatures.
+        const PAGE_SIZE: usize = 32;
+
+        let page = Relationship::page(tx, after, PAGE_SIZE)?;
+        let next = page.get(PAGE_SIZE - 1).map(|peer| peer.id);
         for mut peer in page {
             if Turn::of(tx, &peer)? == Turn::GoesOn {
                 self.give_again(tx, &mut peer)?;
@@ -215,6 +206,7 @@ impl Live {
         Ok(next)
     }
 
+    /// Resumes a customer's grants after a restore, and makes the gifts that she is owed.
     fn give_again(&mut self, tx: &mut Tx<'_>, peer: &mut Relationship) -> StepResult<()> {
         restore::resume(tx, peer)?;
         self.give_owed(tx, peer)?;
@@ -232,21 +224,26 @@ impl Live {
         tx: &mut Tx<'_>,
         peer: &Relationship,
     ) -> StepResult<()> {
-        let row =
-            Incarnation::of(tx, peer)?.filter(|row| !row.owed.is_empty() && peer.gets_values());
-        let Some(mut row) = row else { return Ok(()) };
+        let Some(mut incarnation) = Incarnation::of(tx, peer)? else {
+            return Ok(());
+        };
+        if incarnation.owed.is_empty() || !peer.gets_values() {
+            return Ok(());
+        }
 
-        let mut owed = std::mem::take(&mut row.owed);
-        row.save(tx, peer.id);
-        while let Some((kind, purpose)) = owed
-            .first()
-            .map(|(one, purpose)| (one.kind().clone(), purpose.clone()))
-        {
-            let (some, rest): (Vec<_>, Vec<_>) = owed
-                .into_iter()
-                .partition(|(one, its)| *one.kind() == kind && *its == purpose);
-            owed = rest;
-            let selectors = some.into_iter().map(|(selector, _)| selector).collect();
+        let mut owed = std::mem::take(&mut incarnation.owed);
+        incarnation.save(tx, peer.id);
+
+        // Each round makes one gift, of all the selectors that share a kind and a purpose.
+        while let Some((first, purpose)) = owed.first().cloned() {
+            let kind = first.kind().clone();
+            let selectors = owed
+                .extract_if(.., |(selector, other)| {
+                    *selector.kind() == kind && *other == purpose
+                })
+                .map(|(selector, _)| selector)
+                .collect();
+
             // A refusal must not fail the customer's message, with which her revocations come.
             match self.give_columns(tx, peer, &kind, selectors, purpose) {
                 Err(StepError::Refused(_)) => {}
@@ -256,6 +253,7 @@ impl Live {
         Ok(())
     }
 
+    /// Gives those of these columns that no active gift covers yet.
     fn give_columns(
         &mut self,
         tx: &mut Tx<'_>,
@@ -264,21 +262,75 @@ impl Live {
         mut selectors: Vec<Selector>,
         purpose: Purpose,
     ) -> StepResult<()> {
-        let mut ours = Grant::with(tx, peer.id)?;
-        ours.retain(|grant| grant.direction == Direction::Given);
-        for lent in running_gifts(tx, peer, &ours, kind)?
-            .into_iter()
-            .flat_map(|gift| &gift.selectors)
-        {
-            selectors.retain(|selector| lent.taken_back.is_some() || lent.selector != *selector);
+        let given = grants_given_to(tx, peer)?;
+        for gift in running_gifts(tx, peer, &given, kind)? {
+            for lent in &gift.selectors {
+                if lent.taken_back.is_none() {
+                    selectors.retain(|selector| *selector != lent.selector);
+                }
+            }
         }
 
         if selectors.is_empty() {
-            Ok(())
-        } else {
-            self.make_gift(tx, peer, selectors, purpose, true)
+            return Ok(());
         }
+        self.make_gift(tx, peer, selectors, purpose, GiftScope::Column)
     }
+}
+
+/// The one record that all items belong to. It is refused if it is of a reserved kind, or holds the
+/// company's own details.
+fn givable_record(items: &[SetItem]) -> Result<&RecordPath, Refusal> {
+    let record = &items.first().ok_or(Refusal::GiftEmpty {})?.path.record;
+    if items.iter().any(|item| item.path.record != *record) {
+        return Err(Refusal::GiftEmpty {});
+    }
+    if record.kind.is_reserved() {
+        return Err(Refusal::ReservedKind {
+            kind: record.kind.to_string(),
+        });
+    }
+    if record.id.as_str() == "me" {
+        return Err(Refusal::GiftOwnDetails {
+            record: record.to_string(),
+        });
+    }
+    Ok(record)
+}
+
+fn grants_given_to(tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Grant>> {
+    let mut grants = Grant::with(tx, peer.id)?;
+    grants.retain(|grant| grant.direction == Direction::Given);
+    Ok(grants)
+}
+
+/// Marks the changed fields of a customer's record as due, and returns the grants that follow them.
+fn mark_changes_due(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    given: &[Grant],
+    record: &RecordPath,
+    written: &[Written],
+) -> StepResult<BTreeSet<(RelationshipId, GrantId)>> {
+    // Only this customer can follow the record, so the grants of all others are never read.
+    let open_grants = given.iter().filter(|grant| !grant.is_over());
+    let mut followers = Followers::among(open_grants.map(|grant| grant.id));
+    let subject = Whose::Peer(peer.id);
+
+    let mut marked = BTreeSet::new();
+    for field in written.iter().filter(|field| !field.unchanged) {
+        marked.extend(followers.mark(tx, &field.path, None, subject, |_, _| true)?);
+        if field.made_record {
+            let id_field = record.field(FieldName::id());
+            marked.extend(followers.mark(tx, &id_field, None, subject, |_, _| true)?);
+        }
+
+        tx.happened(WatchEvent {
+            path: Some(field.path.text()),
+            ..WatchEvent::new("field_changed", tx.wall())
+        });
+    }
+    Ok(marked)
 }
 
 /// Notes that these fields are owed. That includes those which a gift covers, since it may never
@@ -289,60 +341,62 @@ fn owe(
     items: &[SetItem],
     purpose: &Purpose,
 ) -> StepResult<()> {
-    let not_yet = || Refusal::NotHeardYet {
+    let not_reconnected = || Refusal::NotHeardYet {
         peer: peer.petname.clone(),
     };
-    let mut row = Incarnation::of(tx, peer)?.ok_or_else(not_yet)?;
+    let mut incarnation = Incarnation::of(tx, peer)?.ok_or_else(not_reconnected)?;
     for SetItem { path, .. } in items {
         let column = Selector::Column {
             kind: path.record.kind.clone(),
             field: path.field.clone(),
         };
-        if row.owed.iter().all(|(owed, _)| *owed != column) {
-            row.owed.push((column, purpose.clone()));
+        if incarnation.owed.iter().all(|(owed, _)| *owed != column) {
+            incarnation.owed.push((column, purpose.clone()));
         }
     }
 
-    if row.owed.len() > SELECTORS_MAX {
-        return Err(not_yet().into());
+    if incarnation.owed.len() > SELECTORS_MAX {
+        return Err(not_reconnected().into());
     }
 
-    row.save(tx, peer.id);
+    incarnation.save(tx, peer.id);
     Ok(())
 }
 
-/// Our running gifts of a kind. It is refused if the customer has given that kind back.
+/// Our active gifts of a kind. It is refused if the customer has given that kind back.
 fn running_gifts<'g>(
     tx: &Tx<'_>,
     peer: &Relationship,
-    ours: &'g [Grant],
+    given: &'g [Grant],
     kind: &Kind,
 ) -> StepResult<Vec<&'g Grant>> {
-    let of_kind = |grant: &&Grant| {
-        grant
+    let mut gifts = Vec::new();
+    for grant in given {
+        let has_kind = grant
             .selectors
             .iter()
-            .any(|lent| lent.selector.kind() == kind)
-    };
-    let gifts = ours
+            .any(|lent| lent.selector.kind() == kind);
+        if grant.mode == Mode::Give && has_kind {
+            gifts.push(grant);
+        }
+    }
+
+    let refused_at = gifts
         .iter()
-        .filter(|grant| grant.mode == Mode::Give)
-        .filter(of_kind);
-    let running = Vec::from_iter(gifts.clone().filter(|gift| gift.is_active(tx.wall())));
+        .filter(|gift| gift.given_back)
+        .filter_map(|gift| gift.ended_at())
+        .max();
+    gifts.retain(|gift| gift.is_active(tx.wall()));
 
     // A refusal holds until somebody at the company makes a new gift of that kind by hand.
-    let refused_at = gifts
-        .filter(|gift| gift.given_back)
-        .filter_map(Grant::ended_at)
-        .max();
-    if refused_at.is_some_and(|at| running.iter().all(|gift| gift.not_before <= at)) {
+    if refused_at.is_some_and(|at| gifts.iter().all(|gift| gift.not_before <= at)) {
         return Err(Refusal::GiftRefused {
             peer: peer.petname.clone(),
             kind: kind.to_string(),
         }
         .into());
     }
-    Ok(running)
+    Ok(gifts)
 }
 
 /// Writes the record, and notes whose it is. A field that a `*` covers from now on counts as
@@ -352,26 +406,26 @@ fn write(
     record: &RecordPath,
     items: &[SetItem],
     peer: &Relationship,
-    is_by_column: bool,
+    scope: GiftScope,
 ) -> StepResult<Vec<Written>> {
     let mut written = record::set(tx, items)?;
     about::note(tx, record, Whose::Peer(peer.id))?;
-    if is_by_column {
-        let new = about::note_given(
-            tx,
-            record,
-            items.iter().map(|item| item.path.field.clone()).collect(),
-        )?;
-        written
-            .iter_mut()
-            .for_each(|one| one.unchanged &= !new.contains(&one.path.field));
+
+    if scope == GiftScope::Column {
+        let names = items.iter().map(|item| item.path.field.clone()).collect();
+        let newly_given = about::note_given(tx, record, names)?;
+        for field in &mut written {
+            if newly_given.contains(&field.path.field) {
+                field.unchanged = false;
+            }
+        }
     }
     Ok(written)
 }
 
-/// Refuses a record that exists and is not about the same one.
-fn refuse_taken(tx: &Tx<'_>, record: &RecordPath, wanted: Whose) -> StepResult<()> {
-    if record::row_of(tx, record)?.is_some() && about::whose(tx, record)? != wanted {
+/// Refuses a record that already exists and is about somebody other than `subject`.
+fn refuse_taken(tx: &Tx<'_>, record: &RecordPath, subject: Whose) -> StepResult<()> {
+    if record::row_of(tx, record)?.is_some() && about::whose(tx, record)? != subject {
         return Err(Refusal::GiftTaken {
             record: record.to_string(),
         }
@@ -380,36 +434,45 @@ fn refuse_taken(tx: &Tx<'_>, record: &RecordPath, wanted: Whose) -> StepResult<(
     Ok(())
 }
 
-/// The selectors of the gift that is needed beside the running ones, which may be none, and whether
-/// the record goes by `*`.
+/// The selectors that a new gift needs beside the active ones, which may be none, and how they name
+/// the record.
 fn still_to_give(
     tx: &Tx<'_>,
     peer: &Relationship,
-    ours: &[Grant],
+    given: &[Grant],
     record: &RecordPath,
     items: &[SetItem],
-) -> StepResult<(Vec<Selector>, bool)> {
-    let running = running_gifts(tx, peer, ours, &record.kind)?;
-    // The customer keeps a record that came by name apart from one that came by `*`, so the two
-    // ways are never mixed.
-    let mut live = running
+) -> StepResult<(Vec<Selector>, GiftScope)> {
+    let active = running_gifts(tx, peer, given, &record.kind)?;
+
+    // The customer stores a record that came by name apart from one that came by `*`, so the two
+    // scopes are never mixed.
+    let is_by_name = active
         .iter()
         .flat_map(|gift| &gift.selectors)
-        .filter(|lent| lent.taken_back.is_none());
-    let is_by_name =
-        live.any(|lent| matches!(&lent.selector, Selector::Field(path) if path.record == *record));
-    let paths = items.iter().map(|item| &item.path);
+        .filter(|lent| lent.taken_back.is_none())
+        .any(|lent| matches!(&lent.selector, Selector::Field(path) if path.record == *record));
+    let scope = if is_by_name {
+        GiftScope::Record
+    } else {
+        GiftScope::Column
+    };
     let is_given = |path: &FieldPath, gift: &Grant| {
         covers(gift, path) && !(is_by_name && gift.is_record_by_record)
     };
 
-    let selector = |path: &FieldPath| match is_by_name {
-        true => Selector::Field(path.clone()),
-        false => Selector::Column {
-            kind: record.kind.clone(),
-            field: path.field.clone(),
-        },
-    };
-    let new = paths.filter(|path| !running.iter().any(|gift| is_given(path, gift)));
-    Ok((new.map(selector).collect(), !is_by_name))
+    let mut selectors = Vec::new();
+    for SetItem { path, .. } in items {
+        if active.iter().any(|gift| is_given(path, gift)) {
+            continue;
+        }
+        selectors.push(match scope {
+            GiftScope::Record => Selector::Field(path.clone()),
+            GiftScope::Column => Selector::Column {
+                kind: record.kind.clone(),
+                field: path.field.clone(),
+            },
+        });
+    }
+    Ok((selectors, scope))
 }

@@ -47,6 +47,7 @@ impl Live {
         {
             note_own_records(tx, paths)?;
         }
+
         // Saying that the words differ removes a pairing together with its labels.
         let may_change_labels =
             role == Role::Owner || matches!(command, AnyCommand::Confirm { .. });
@@ -67,7 +68,7 @@ impl Live {
     }
 }
 
-/// Whether the command names a label that a customer gets later, in a step that no login gives.
+/// Whether the command names a label that a customer gets later, in a step that no login runs.
 fn promises_label(command: &AnyCommand) -> bool {
     match command {
         AnyCommand::Invite {
@@ -86,7 +87,7 @@ fn has_changed_labels(tx: &Tx<'_>) -> bool {
 /// What the audit calls the changes of this command, unless the command notes a deed of its own.
 fn deed_of(command: &AnyCommand) -> Option<Deed> {
     match command {
-        // It only writes the lines that waited in memory.
+        // It only stores the audit's lines that were still in memory.
         AnyCommand::ReadAudit { .. } => None,
         AnyCommand::Give { .. } => Some(Deed::Gave),
         AnyCommand::Rename { .. } => Some(Deed::Renamed),
@@ -99,7 +100,7 @@ fn deed_of(command: &AnyCommand) -> Option<Deed> {
     }
 }
 
-/// What the line of this command's changes names: the record that it gives, such as
+/// What the audit's line for this command names: the record that it gives, such as
 /// `invoice/2027-14`, or its operation.
 fn subject_of(tx: &Tx<'_>, command: &AnyCommand) -> Option<String> {
     match command {
@@ -111,20 +112,21 @@ fn subject_of(tx: &Tx<'_>, command: &AnyCommand) -> Option<String> {
     }
 }
 
-/// Notes a change for each customer whose rows or records the step wrote, or else as one that
+/// Audits a change once for each customer whose rows or records the step wrote, or else as one that
 /// concerns nobody.
 fn note_change(tx: &mut Tx<'_>, deed: Deed, subject: Option<&String>) -> StoreResult<()> {
     // The keys of a customer's rows begin with the id of the relationship.
-    let beginnings: BTreeSet<_> = tx
+    let key_prefixes: BTreeSet<_> = tx
         .written_keys()
-        .map(|(key, _)| RelationshipId::from_bytes(key.sixteen(0)))
+        .map(|(key, _)| key.relationship_id())
         .collect();
     let mut customers = BTreeSet::new();
-    for id in beginnings {
+    for id in key_prefixes {
         if Relationship::find(tx, id)?.is_some() {
             customers.insert(id);
         }
     }
+
     for change in &tx.changed {
         if let RecordChange::Record(record) = change {
             customers.extend(customer_of(tx, record)?);
@@ -140,7 +142,7 @@ fn note_change(tx: &mut Tx<'_>, deed: Deed, subject: Option<&String>) -> StoreRe
     Ok(())
 }
 
-/// Notes that the company's own records at these paths are shown. Its own details concern no
+/// Audits that the company's own records at these paths are viewed. Its own details concern no
 /// customer.
 fn note_own_records(tx: &mut Tx<'_>, paths: &[Path]) -> StoreResult<()> {
     for path in paths {
@@ -156,6 +158,7 @@ fn note_own_records(tx: &mut Tx<'_>, paths: &[Path]) -> StoreResult<()> {
     Ok(())
 }
 
+/// The customer whom a record is about, if any.
 fn customer_of(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Option<RelationshipId>> {
     Ok(match about::whose(tx, record)? {
         Whose::Peer(customer) => Some(customer),

@@ -2,13 +2,16 @@
 
 use crate::{
     engine::{Live, boxes},
+    link::session::Sessions,
     model::{
         address::{dial_address, multiaddr},
         id::InvitationId,
         limits::INVITATION_LIFETIME_MAX,
         refusal::Refusal,
+        time::Timestamp,
     },
     peer::{
+        arrival::PlannedAsk,
         markets,
         pairing::{
             code::CodeRow,
@@ -22,11 +25,13 @@ use crate::{
             self, AnyOutput, Asking, CodeAt, CodeView, Command, Invite, PairingStage, PeerState,
             Ticket, WordsAre,
         },
+        store::StoreResult,
         tx::{StepResult, Tx},
     },
 };
 
 impl Live {
+    /// Makes an invitation, which may carry an ask for whoever accepts it.
     pub(super) fn invite(&mut self, tx: &mut Tx<'_>, invite: Invite) -> StepResult<AnyOutput> {
         let Invite {
             lifetime,
@@ -41,24 +46,19 @@ impl Live {
             .into());
         }
 
-        let ask = ask
-            .map(|asking| ask::plan(tx, *asking, tx.wall().after(lifetime)))
-            .transpose()?
-            .map(Box::new);
+        let ask = plan_ask(tx, ask, tx.wall().after(lifetime))?;
         let invitee = Invitee {
             account,
             customer,
             ask,
         };
-
-        Ok(Invite::output(self.pairings.invite(
-            tx,
-            &self.reachable(),
-            lifetime,
-            invitee,
-        )?))
+        let invitation = self
+            .pairings
+            .invite(tx, &self.reachable(), lifetime, invitee)?;
+        Ok(Invite::output(invitation))
     }
 
+    /// Makes a counter code, which may carry an ask for whoever scans it.
     pub(super) fn add_code(
         &self,
         tx: &mut Tx<'_>,
@@ -66,14 +66,12 @@ impl Live {
         at: CodeAt,
         app: Option<String>,
     ) -> StepResult<CodeView> {
-        let ask = ask
-            .map(|asking| ask::plan(tx, *asking, tx.wall()))
-            .transpose()?
-            .map(Box::new);
+        let ask = plan_ask(tx, ask, tx.wall())?;
         let row = CodeRow::add(tx, &self.reachable(), at, ask, app)?;
         self.code_view(tx, row)
     }
 
+    /// The views of the counter codes in use.
     pub(super) fn codes(&self, tx: &Tx<'_>) -> StepResult<Vec<CodeView>> {
         CodeRow::in_use(tx)?
             .into_iter()
@@ -83,15 +81,15 @@ impl Live {
 
     fn code_view(&self, tx: &Tx<'_>, row: CodeRow) -> StepResult<CodeView> {
         let code = row.code()?;
-        let ours: Vec<_> = self
+        let our_addresses: Vec<_> = self
             .listening
             .iter()
             .filter_map(|address| dial_address(address))
             .collect();
-        let still = markets::ours(tx)?;
+        let our_markets = markets::ours(tx)?;
         let named = Scanned::Code(code.clone()).named_markets().into_iter();
         let (markets, lost_markets) =
-            named.partition(|url| still.iter().any(|market| market.url == *url));
+            named.partition(|url| our_markets.iter().any(|market| market.url == *url));
 
         Ok(CodeView {
             markets,
@@ -105,13 +103,15 @@ impl Live {
             still_ours: code
                 .addresses()
                 .iter()
-                .filter(|address| ours.contains(address))
+                .filter(|address| our_addresses.contains(address))
                 .map(multiaddr)
                 .collect(),
             ask: row.ask.map(|planned| ask::shown(*planned)),
         })
     }
 
+    /// Accepts an invitation or a counter code, and dials its maker. The reply waits until the
+    /// pairing has moved on.
     pub(super) fn accept(
         &mut self,
         tx: &mut Tx<'_>,
@@ -119,44 +119,25 @@ impl Live {
         text: &str,
         petname: Option<String>,
     ) -> StepResult<()> {
-        if let Some(name) = petname
-            .as_ref()
-            .filter(|name| !crate::peer::petname::is_petname(name))
+        if let Some(name) = &petname
+            && !crate::peer::petname::is_petname(name)
         {
             return Err(Refusal::BadPetname { name: name.clone() }.into());
         }
 
         let sessions = &self.sessions;
-        let connected_at = |tx: &Tx<'_>, addresses: &[String]| {
-            // Nodes in different homes share private addresses, so only a direct connection tells
-            // who is at one.
-            let is_direct = |id: &_| {
-                sessions
-                    .of(*id)
-                    .is_some_and(|session| !session.link.is_through_market())
-            };
-            for id in sessions.relationships().into_iter().filter(is_direct) {
-                let known = Relationship::load(tx, id)?;
-                // The connected peer must have signed every address. Otherwise a stranger could add
-                // one and learn whom we know.
-                if known.state == PeerState::Paired
-                    && !addresses.is_empty()
-                    && addresses
-                        .iter()
-                        .all(|address| known.their_profile.addresses.contains(address))
-                {
-                    return Ok(Some(known.petname));
-                }
-            }
-            Ok(None)
-        };
+        let connected_at =
+            |tx: &Tx<'_>, addresses: &[String]| find_connected_at(tx, sessions, addresses);
         let (id, scanned, addresses) = self.pairings.accept(tx, text, petname, connected_at)?;
+
         let outbound_id = self.outbound_id();
         self.pairings.on_outbound(outbound_id, id);
         boxes::dial_inviter(tx, outbound_id, addresses, &scanned)?;
         self.pairings.watch(tx, id, PairingStage::Open, ticket)
     }
 
+    /// Records whether the user saw the same words on both devices, and finishes or cancels the
+    /// pairing.
     pub(super) fn confirm(
         &mut self,
         tx: &mut Tx<'_>,
@@ -165,19 +146,7 @@ impl Live {
         words: WordsAre,
     ) -> StepResult<()> {
         match words {
-            WordsAre::TheSame => {
-                if let Some((relationship, link)) = self.pairings.confirmed(tx, id)? {
-                    let relationship = Relationship::load(tx, relationship)?;
-                    let peer = relationship.id;
-                    self.confirm_here(tx, relationship)?;
-                    self.tell_those_who_wait(tx)?;
-                    let greet = !self.sessions.is_live(peer) && !self.sessions.is_greeting(peer);
-                    if let Some(link) = link.filter(|link| greet && self.links.contains(link)) {
-                        let relationship = Relationship::load(tx, peer)?;
-                        self.hello(tx, &relationship, link)?;
-                    }
-                }
-            }
+            WordsAre::TheSame => self.confirm_same_words(tx, id)?,
             WordsAre::Different => {
                 if let Some((link, request)) = self.pairings.differs(tx, id)? {
                     self.decline_pairing(tx, link, &request);
@@ -185,10 +154,65 @@ impl Live {
             }
         }
 
-        tx.reply(
-            ticket,
-            Ok(command::Confirm::output(self.pairings.view(id)?)),
-        );
+        let view = self.pairings.view(id)?;
+        tx.reply(ticket, Ok(command::Confirm::output(view)));
         Ok(())
     }
+
+    /// Confirms a pairing on our side, and opens a session over its link to notify the peer.
+    fn confirm_same_words(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> StepResult<()> {
+        let Some((peer, link)) = self.pairings.confirmed(tx, id)? else {
+            return Ok(());
+        };
+        self.confirm_here(tx, Relationship::load(tx, peer)?)?;
+        self.tell_those_who_wait(tx)?;
+
+        if let Some(link) = link
+            && self.links.contains(&link)
+            && !self.sessions.is_coming(peer)
+        {
+            self.hello(tx, &Relationship::load(tx, peer)?, link)?;
+        }
+        Ok(())
+    }
+}
+
+/// Checks the ask, if any, that is sent to whoever pairs by an invitation or a counter code.
+fn plan_ask(
+    tx: &Tx<'_>,
+    asking: Option<Box<Asking>>,
+    latest: Timestamp,
+) -> StepResult<Option<Box<PlannedAsk>>> {
+    match asking {
+        Some(asking) => Ok(Some(Box::new(ask::plan(tx, *asking, latest)?))),
+        None => Ok(None),
+    }
+}
+
+/// The petname of the paired peer that is connected at these addresses, if there is one.
+fn find_connected_at(
+    tx: &Tx<'_>,
+    sessions: &Sessions,
+    addresses: &[String],
+) -> StoreResult<Option<String>> {
+    for id in sessions.relationships() {
+        // Nodes on different local networks share private addresses, so only a direct connection
+        // shows who is at one.
+        let is_direct = sessions
+            .of(id)
+            .is_some_and(|session| !session.link.is_through_market());
+        if !is_direct {
+            continue;
+        }
+
+        // The connected peer must have signed every address. Otherwise a stranger could add one and
+        // learn whom we know.
+        let peer = Relationship::load(tx, id)?;
+        let signed = &peer.their_profile.addresses;
+        let has_signed_all = addresses.iter().all(|address| signed.contains(address));
+        if peer.state == PeerState::Paired && !addresses.is_empty() && has_signed_all {
+            return Ok(Some(peer.petname));
+        }
+    }
+    Ok(None)
 }

@@ -7,16 +7,17 @@ use crate::{
     },
     model::{
         audit::{ActorKind, Deed},
-        id::RelationshipId,
+        id::{GrantId, RelationshipId},
         limits::{NAME_MAX_BYTES, SELECTORS_MAX, SHORT_TEXT_MAX_BYTES},
         path::{FieldPath, Selector},
         purpose::Purpose,
         refusal::Refusal,
+        time::Timestamp,
     },
     peer::{about, chosen::Chosen, incarnation, relationship::Relationship},
     sharing::{
         audit, downloads,
-        grant::Kept,
+        grant::{Grant, Kept},
         reading::{
             self, ReadOutcome,
             loans::{self, Budget},
@@ -33,6 +34,8 @@ use crate::{
 const PEOPLE_MAX: usize = 250;
 
 impl Live {
+    /// Reads what each of these customers lends. It returns fewer views than `people` if the answer
+    /// would grow too large.
     pub(super) fn read_people(
         &mut self,
         tx: &mut Tx<'_>,
@@ -47,9 +50,9 @@ impl Live {
 
         let mut views = Vec::new();
         let mut spent_bytes = 0;
-        for (place, id) in people.iter().enumerate().take(PEOPLE_MAX) {
-            if place % loans::PREFETCHED == 0 {
-                loans::prefetch(tx, &people[place..], usage)?;
+        for (index, id) in people.iter().enumerate().take(PEOPLE_MAX) {
+            if index % loans::PREFETCHED == 0 {
+                loans::prefetch(tx, &people[index..], usage)?;
             }
 
             // Each person has a whole budget, so that what is left out does not depend on who came
@@ -58,17 +61,9 @@ impl Live {
                 is_small: *usage == Usage::Indexed,
                 ..Budget::default()
             };
-            views.push(self.read_person(tx, *id, purposes, usage, &mut budget)?);
-            let selectors = views
-                .last()
-                .into_iter()
-                .flat_map(|view: &PersonView| &view.loans)
-                .flat_map(|loan| &loan.selectors);
-            spent_bytes += budget.spent_bytes
-                + selectors
-                    .flat_map(Selector::pieces)
-                    .map(str::len)
-                    .sum::<usize>();
+            let view = self.read_person(tx, *id, purposes, usage, &mut budget)?;
+            spent_bytes += budget.spent_bytes + selectors_size_bytes(&view);
+            views.push(view);
             if spent_bytes > Budget::MAX_BYTES / 8 {
                 break;
             }
@@ -76,6 +71,8 @@ impl Live {
         Ok(views)
     }
 
+    /// Counts one use of each of these lent fields, and reports it at once if the lender's session
+    /// allows. Returns the delivery to wait for.
     pub(super) fn report_use(
         &mut self,
         tx: &mut Tx<'_>,
@@ -94,9 +91,9 @@ impl Live {
 
         let peer = Relationship::named(tx, peer)?;
         let mut uses = Uses::default();
-        let heard = self.sessions.time_at_least(peer.id, tx.now.running);
+        let peer_time = self.sessions.time_at_least(peer.id, tx.now.running);
         for path in paths {
-            let (grant, place) = match reading::read(tx, &peer, path, Some(purpose), heard) {
+            let (grant, selector) = match reading::read(tx, &peer, path, Some(purpose), peer_time) {
                 Ok(ReadOutcome::Value {
                     grant, selector, ..
                 }) => (grant, selector),
@@ -109,24 +106,25 @@ impl Live {
                 }
                 Err(other) => return Err(other),
             };
-            uses.count(peer.id, grant, place, reason, tx.now);
+            uses.count(peer.id, grant, selector, reason, tx.now);
         }
 
         uses.write(tx)?;
         audit::note(tx, peer.id, Deed::Read, Some(purpose), paths);
-        let goes_now = peer.state == PeerState::Paired && self.sessions.takes_report(peer.id);
-        if goes_now {
+        let is_sent_now = peer.state == PeerState::Paired && self.sessions.takes_report(peer.id);
+        if is_sent_now {
             usage::report(tx, &peer)?;
         }
 
-        let mut telling = self.telling_newest(tx, &peer)?;
-        telling.sequence.take_if(|_| !goes_now);
-        Ok(Telling {
-            posting: Posting::No,
-            ..telling
-        })
+        let mut delivery = self.telling_newest(tx, &peer)?;
+        delivery.posting = Posting::No;
+        if !is_sent_now {
+            delivery.sequence = None;
+        }
+        Ok(delivery)
     }
 
+    /// Reads what one customer lends, and audits and counts the read as `usage` demands.
     fn read_person(
         &mut self,
         tx: &mut Tx<'_>,
@@ -135,23 +133,16 @@ impl Live {
         usage: &Usage,
         budget: &mut Budget,
     ) -> StepResult<PersonView> {
-        let customer = Chosen::of(tx, id)?.number();
-        let since = tx.wall();
-        let name = String::new();
-        let state = PeerState::Closed;
-        let loans = Vec::new();
-        let is_paused = false;
-        let withheld = Vec::new();
         let mut view = PersonView {
             id,
-            name,
-            customer,
-            state,
-            since,
-            loans,
+            name: String::new(),
+            customer: Chosen::of(tx, id)?.number(),
+            state: PeerState::Closed,
+            since: tx.wall(),
+            loans: Vec::new(),
             is_cut: false,
-            is_paused,
-            withheld,
+            is_paused: false,
+            withheld: Vec::new(),
         };
 
         let Some(peer) = Relationship::find(tx, id)? else {
@@ -163,50 +154,25 @@ impl Live {
             view.withheld = loans::withheld(tx, &peer, purposes)?;
         }
 
-        let heard = self.sessions.time_at_least(id, tx.now.running);
-        let mut is_untold = false;
-        let mut downloaded = Vec::new();
-        let mut ends = Vec::new();
-        let mut readable = loans::readable(tx, &peer, purposes, heard)?;
+        let peer_time = self.sessions.time_at_least(id, tx.now.running);
+        let mut readable = loans::readable(tx, &peer, purposes, peer_time)?;
         if let Usage::Passed { to, .. } | Usage::PassedAgain { to } = usage {
             readable = loans::for_recipient(tx, readable, to)?;
         }
 
+        let mut unreported = UnreportedUses::default();
         for (mut grant, mut loan, current) in readable {
             if *usage != Usage::NoValues {
-                let places = loans::fill(tx, &peer, (&grant, current), &mut loan, budget)?;
-                if let Some(deed) = deed_of(tx, usage)
-                    && !places.is_empty()
-                {
-                    audit::note(
+                let selectors_read = loans::fill(tx, &peer, (&grant, current), &mut loan, budget)?;
+                if !selectors_read.is_empty() {
+                    self.record_use(
                         tx,
-                        id,
-                        deed,
-                        Some(&grant.purpose),
-                        places.iter().map(|at| grant.selector(*at)),
-                    );
-                }
-
-                match usage {
-                    Usage::Counted { reason } => {
-                        places
-                            .into_iter()
-                            .for_each(|place| self.uses.count(id, grant.id, place, reason, tx.now));
-                    }
-                    Usage::Kept if !places.is_empty() && grant.kept == Kept::No => {
-                        usage::note_kept(tx, &grant)?;
-                        is_untold = true;
-                    }
-                    Usage::Passed { to, reason } if !places.is_empty() => {
-                        usage::report_passed(tx, &peer, &mut grant, &places, [to, reason])?;
-                        self.wait_for(tx, &peer)?;
-                    }
-                    Usage::Downloaded(_) if !places.is_empty() => {
-                        usage::count_download(tx, &grant, &places)?;
-                        downloaded.extend(places.into_iter().map(|place| (grant.id, place)));
-                        ends.extend(grant.not_after);
-                    }
-                    _ => {}
+                        &peer,
+                        &mut grant,
+                        &selectors_read,
+                        usage,
+                        &mut unreported,
+                    )?;
                 }
             }
             view.loans.push(loan);
@@ -223,22 +189,15 @@ impl Live {
 
         // The report of a download is never held back, or a confirmation of a purge could overtake
         // it.
-        let is_urgent = !downloaded.is_empty() && self.sessions.is_live(id);
+        let is_urgent = !unreported.downloaded.is_empty() && self.sessions.is_live(id);
         if let Usage::Downloaded(download) = usage {
-            let lent = view.loans.iter().filter(|loan| !loan.records.is_empty());
-            let purpose = lent.clone().next().map(|loan| &loan.purpose);
-            audit::note(
-                tx,
-                id,
-                Deed::Downloaded,
-                purpose,
-                lent.flat_map(|loan| &loan.selectors),
-            );
-            downloads::add(tx, *download, id, downloaded, ends.into_iter().min())?;
+            audit_download(tx, &view);
+            let first_end = unreported.grant_ends.into_iter().min();
+            downloads::add(tx, *download, id, unreported.downloaded, first_end)?;
         }
 
         if peer.state == PeerState::Paired
-            && (is_urgent || is_untold && self.sessions.takes_report(id))
+            && (is_urgent || (unreported.has_new_copy && self.sessions.takes_report(id)))
         {
             usage::report(tx, &peer)?;
         }
@@ -251,19 +210,87 @@ impl Live {
             ..view
         })
     }
+
+    /// Audits and counts that the values under these selectors of a grant were read.
+    fn record_use(
+        &mut self,
+        tx: &mut Tx<'_>,
+        peer: &Relationship,
+        grant: &mut Grant,
+        selectors: &[u16],
+        usage: &Usage,
+        unreported: &mut UnreportedUses,
+    ) -> StepResult<()> {
+        if let Some(deed) = deed_of(tx, usage) {
+            let names = selectors.iter().map(|index| grant.selector(*index));
+            audit::note(tx, peer.id, deed, Some(&grant.purpose), names);
+        }
+
+        match usage {
+            Usage::Counted { reason } => {
+                for index in selectors {
+                    self.uses.count(peer.id, grant.id, *index, reason, tx.now);
+                }
+            }
+            Usage::Kept if grant.kept == Kept::No => {
+                usage::note_kept(tx, grant)?;
+                unreported.has_new_copy = true;
+            }
+            Usage::Passed { to, reason } => {
+                usage::report_passed(tx, peer, grant, selectors, [to, reason])?;
+                self.wait_for(tx, peer)?;
+            }
+            Usage::Downloaded(_) => {
+                usage::count_download(tx, grant, selectors)?;
+                unreported
+                    .downloaded
+                    .extend(selectors.iter().map(|index| (grant.id, *index)));
+                unreported.grant_ends.extend(grant.not_after);
+            }
+            _ => {}
+        }
+        Ok(())
+    }
 }
 
-/// What the audit calls the reading of a loan. The node's own search and mirror hand nothing to
-/// anybody, and a download has one line for all loans.
+/// The uses of one customer's values of which she has yet to be notified.
+#[derive(Default)]
+struct UnreportedUses {
+    /// Whether the company has begun to keep its own copy of a grant's values.
+    has_new_copy: bool,
+    /// The downloaded selectors, each as its grant and its index there.
+    downloaded: Vec<(GrantId, u16)>,
+    /// When the downloaded grants end.
+    grant_ends: Vec<Timestamp>,
+}
+
+/// Audits a download in one line, with the selectors of all grants that yielded records.
+fn audit_download(tx: &mut Tx<'_>, view: &PersonView) {
+    let with_records = view.loans.iter().filter(|loan| !loan.records.is_empty());
+    let purpose = with_records.clone().next().map(|loan| &loan.purpose);
+    let selectors = with_records.flat_map(|loan| &loan.selectors);
+    audit::note(tx, view.id, Deed::Downloaded, purpose, selectors);
+}
+
+/// The size of the selectors' text in a view.
+fn selectors_size_bytes(view: &PersonView) -> usize {
+    view.loans
+        .iter()
+        .flat_map(|loan| &loan.selectors)
+        .flat_map(Selector::pieces)
+        .map(str::len)
+        .sum()
+}
+
+/// What the audit calls the reading of a grant's values. The node's own search and mirror disclose
+/// nothing to anybody, and a download has one line for all grants.
 fn deed_of(tx: &Tx<'_>, usage: &Usage) -> Option<Deed> {
     match usage {
         Usage::NoValues | Usage::Indexed | Usage::Downloaded(_) => None,
-        Usage::Kept => tx
-            .audit
-            .actor
-            .as_ref()
-            .filter(|actor| actor.kind != ActorKind::Computer)
-            .map(|_| Deed::Read),
+        Usage::Kept => match &tx.audit.actor {
+            Some(actor) if actor.kind != ActorKind::Computer => Some(Deed::Read),
+            _ => None,
+        },
         Usage::Counted { .. } | Usage::PassedAgain { .. } => Some(Deed::Read),
         Usage::Passed { .. } => Some(Deed::Passed),
     }

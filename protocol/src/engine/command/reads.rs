@@ -7,10 +7,11 @@ use crate::{
     },
     model::{
         audit::Deed,
-        id::RelationshipId,
+        id::{Pseudonym, RelationshipId},
         limits::SHORT_TEXT_MAX_BYTES,
         path::{FieldName, FieldPath, Path},
         refusal::Refusal,
+        time::Timestamp,
     },
     peer::{case::Case, concern::Noted, log, petname, relationship::Relationship},
     sharing::{
@@ -49,6 +50,7 @@ impl Live {
         // A read that waits for its lender is answered in a later step, which does not know who
         // asked.
         audit::note(tx, id, Deed::Read, why.purpose.as_ref(), &paths);
+
         let can_be_asked = relationship.state == PeerState::Paired && relationship.can_be_dialled();
         if can_be_asked && self.first_word.is_awaited(id) {
             self.first_word
@@ -83,8 +85,8 @@ impl Live {
                 // lease.
                 self.dialler.want(id, tx.now.running);
                 self.dial(tx)?;
-                let is_called = self.dialler.is_dialling(id) || self.sessions.is_greeting(id);
-                if is_called && self.first_word.has_room() {
+                let is_connecting = self.dialler.is_dialling(id) || self.sessions.is_greeting(id);
+                if is_connecting && self.first_word.has_room() {
                     self.first_word
                         .wait(ticket, id, peer, paths, why, tx.now.running);
                 } else {
@@ -116,14 +118,14 @@ impl Live {
         if petname::looks_like_number(peer) {
             return Ok(None);
         }
-        let Some(known) = self.cache.peer(tx, peer)? else {
+        let Some(lender) = self.cache.peer(tx, peer)? else {
             return Ok(None);
         };
-        if known.can_be_asked && self.first_word.is_awaited(known.id) {
+        if lender.can_be_asked && self.first_word.is_awaited(lender.id) {
             return Ok(None);
         }
 
-        let heard = self.sessions.time_at_least(known.id, tx.now.running);
+        let peer_time = self.sessions.time_at_least(lender.id, tx.now.running);
         let mut readings = Vec::with_capacity(paths.len());
         let mut sources = Vec::new();
         for path in paths {
@@ -131,9 +133,9 @@ impl Live {
                 return Ok(None);
             };
 
-            let Some(reading) = self
-                .cache
-                .read(tx, known.id, path, why.purpose.as_ref(), heard)?
+            let Some(reading) =
+                self.cache
+                    .read(tx, lender.id, path, why.purpose.as_ref(), peer_time)?
             else {
                 return Ok(None);
             };
@@ -149,7 +151,7 @@ impl Live {
 
         for reading in &readings {
             self.uses.count(
-                known.id,
+                lender.id,
                 reading.grant,
                 reading.selector,
                 &why.reason,
@@ -157,7 +159,7 @@ impl Live {
             );
         }
 
-        audit::note(tx, known.id, Deed::Read, why.purpose.as_ref(), paths);
+        audit::note(tx, lender.id, Deed::Read, why.purpose.as_ref(), paths);
         Ok(Some(
             readings.into_iter().map(|reading| reading.view).collect(),
         ))
@@ -189,44 +191,15 @@ impl Live {
         why: &Why,
     ) -> StepResult<()> {
         let relationship = Relationship::named(tx, peer)?;
-        let heard = self.sessions.time_at_least(relationship.id, tx.now.running);
-        let mut wanted: Vec<FieldPath> = Vec::new();
-        for path in paths {
-            match path {
-                Path::Field(path) => wanted.push(path.clone()),
-                Path::Record(record) => {
-                    let listed = reading::list(
-                        tx,
-                        &relationship,
-                        Some(&record.kind),
-                        Some(record),
-                        why.purpose.as_ref(),
-                        heard,
-                        &Page::ALL,
-                    )?;
-                    let fields = listed.items.into_iter().flat_map(|view| view.fields);
-                    let before = wanted.len();
-                    for field in fields {
-                        let field = FieldName::parse(&field)
-                            .map_err(|error| Refusal::bad_path(&field, &error))?;
-                        wanted.push(record.field(field));
-                    }
+        let peer_time = self.sessions.time_at_least(relationship.id, tx.now.running);
+        let fields = expand_to_fields(tx, &relationship, peer, paths, why, peer_time)?;
 
-                    if wanted.len() == before {
-                        let peer = peer.to_owned();
-                        let record = record.to_string();
-                        return Err(Refusal::NothingOfRecord { peer, record }.into());
-                    }
-                }
-            }
-        }
-
-        let mut views: Vec<Option<FieldView>> = Vec::with_capacity(wanted.len());
-        let mut live = Vec::new();
+        let mut views: Vec<Option<FieldView>> = Vec::with_capacity(fields.len());
+        let mut live_fields = Vec::new();
         let mut counted = Vec::new();
         let mut sources = Vec::new();
-        for path in &wanted {
-            let outcome = reading::read(tx, &relationship, path, why.purpose.as_ref(), heard)?;
+        for path in &fields {
+            let outcome = reading::read(tx, &relationship, path, why.purpose.as_ref(), peer_time)?;
             // The fields of a whole record make one address, but a part that is named beside them
             // may not fit it.
             let names_part = |named: &Path| match named {
@@ -253,116 +226,194 @@ impl Live {
                     selector,
                     record,
                 } => {
-                    live.push((views.len(), *grant, selector, record, path.to_string()));
+                    live_fields.push(LiveField {
+                        index: views.len(),
+                        grant: *grant,
+                        selector,
+                        record,
+                        path: path.to_string(),
+                    });
                     views.push(None);
                 }
             }
         }
-
         overlap::require_whole(tx, &relationship, &sources)?;
-        if live.is_empty() {
+
+        if live_fields.is_empty() {
             for (grant, selector) in counted {
                 self.uses
                     .count(relationship.id, grant, selector, &why.reason, tx.now);
             }
-            tx.reply(
-                ticket,
-                Ok(command::Get::output(views.into_iter().flatten().collect())),
-            );
+            let views = views.into_iter().flatten().collect();
+            tx.reply(ticket, Ok(command::Get::output(views)));
             return Ok(());
         }
 
-        if let Some(until) = relationship.doubts.paused_until {
-            return Err(Refusal::LenderPaused {
-                peer: peer.to_owned(),
-                until,
-            }
-            .into());
-        }
+        self.require_live_lender(&relationship, peer)?;
+        require_reads_left(&live_fields, current_hour(tx), peer)?;
 
-        if !self.sessions.is_live(relationship.id) {
-            return Err(Refusal::NoLiveAnswer {
-                peer: peer.to_owned(),
-            }
-            .into());
-        }
-
-        let hour = tx.wall().as_millis() / 3_600_000;
-        for (place, (_, grant, _, _, path)) in live.iter().enumerate() {
-            let earlier = live[..place]
-                .iter()
-                .filter(|(_, other, ..)| other.id == grant.id)
-                .count();
-            let served = if grant.reads.hour == hour {
-                grant.reads.served as usize
-            } else {
-                0
-            };
-
-            if served + earlier >= grant.reads_per_hour as usize {
-                let most = u64::from(grant.reads_per_hour);
-                return Err(Refusal::TooManyReads {
-                    peer: peer.to_owned(),
-                    path: path.clone(),
-                    most,
-                }
-                .into());
-            }
-        }
-
-        let get = self.waits.start_get(
-            tx,
-            ticket,
-            views,
-            Copies {
-                counted,
-                reason: why.reason.clone(),
-            },
-            peer,
-        );
-
-        let extras = Extras::of(
-            (!why.reason.is_empty())
-                .then(|| ReadReason(why.reason.clone()))
-                .as_ref(),
-        );
-        for (index, grant, selector, record, path) in live {
-            let mut grant = Grant::find(tx, relationship.id, grant.id)?.unwrap_or(grant);
-            if grant.reads.hour != hour {
-                grant.reads = grant::ReadCount {
-                    hour,
-                    served: 0,
-                    refused: 0,
-                };
-            }
-
-            grant.reads.served += 1;
-            grant.save(tx);
-            let nonce = tx.random_bytes();
-            log::append_with(
-                tx,
-                &relationship,
-                &Read {
-                    grant: grant.id,
-                    selector,
-                    record,
-                    nonce,
-                },
-                &extras,
-                None,
-            )?;
-
-            let read = LiveRead {
-                get,
-                index,
-                relationship: relationship.id,
-                grant: grant.id,
-                selector,
-                record,
-                path,
-            };
-            self.waits.start_read(nonce, read);
+        let copies = Copies {
+            counted,
+            reason: why.reason.clone(),
+        };
+        let get = self.waits.start_get(tx, ticket, views, copies, peer);
+        let reason = (!why.reason.is_empty()).then(|| ReadReason(why.reason.clone()));
+        let extras = Extras::of(reason.as_ref());
+        for field in live_fields {
+            self.send_live_read(tx, &relationship, get, field, &extras)?;
         }
         Ok(())
     }
+
+    /// Refuses a live read from a lender that is paused or not connected.
+    fn require_live_lender(&self, lender: &Relationship, name: &str) -> Result<(), Refusal> {
+        if let Some(until) = lender.doubts.paused_until {
+            return Err(Refusal::LenderPaused {
+                peer: name.to_owned(),
+                until,
+            });
+        }
+        if !self.sessions.is_live(lender.id) {
+            return Err(Refusal::NoLiveAnswer {
+                peer: name.to_owned(),
+            });
+        }
+        Ok(())
+    }
+
+    /// Asks the lender for one field of the pending command `get`, and counts that against the
+    /// grant's hourly limit.
+    fn send_live_read(
+        &mut self,
+        tx: &mut Tx<'_>,
+        lender: &Relationship,
+        get: u64,
+        field: LiveField,
+        extras: &Extras,
+    ) -> StepResult<()> {
+        let LiveField {
+            index,
+            grant,
+            selector,
+            record,
+            path,
+        } = field;
+
+        // An earlier field may have changed the grant's row.
+        let mut grant = Grant::find(tx, lender.id, grant.id)?.unwrap_or(grant);
+        let hour = current_hour(tx);
+        if grant.reads.hour != hour {
+            grant.reads = grant::ReadCount {
+                hour,
+                served: 0,
+                refused: 0,
+            };
+        }
+        grant.reads.served += 1;
+        grant.save(tx);
+
+        let nonce = tx.random_bytes();
+        let body = Read {
+            grant: grant.id,
+            selector,
+            record,
+            nonce,
+        };
+        log::append_with(tx, lender, &body, extras, None)?;
+
+        let read = LiveRead {
+            get,
+            index,
+            relationship: lender.id,
+            grant: grant.id,
+            selector,
+            record,
+            path,
+        };
+        self.waits.start_read(nonce, read);
+        Ok(())
+    }
+}
+
+/// A field whose grant allows no copy, so that it has to be read from the lender.
+struct LiveField {
+    /// Its position among the fields of the reply.
+    index: usize,
+    grant: Grant,
+    selector: u16,
+    record: Option<Pseudonym>,
+    path: String,
+}
+
+/// Replaces each record's path by the paths of the fields that the lender lends of it.
+fn expand_to_fields(
+    tx: &Tx<'_>,
+    lender: &Relationship,
+    name: &str,
+    paths: &[Path],
+    why: &Why,
+    peer_time: Option<Timestamp>,
+) -> StepResult<Vec<FieldPath>> {
+    let mut fields = Vec::new();
+    for path in paths {
+        let record = match path {
+            Path::Field(path) => {
+                fields.push(path.clone());
+                continue;
+            }
+            Path::Record(record) => record,
+        };
+
+        let listing = reading::list(
+            tx,
+            lender,
+            Some(&record.kind),
+            Some(record),
+            why.purpose.as_ref(),
+            peer_time,
+            &Page::ALL,
+        )?;
+        let count_before = fields.len();
+        for field in listing.items.into_iter().flat_map(|view| view.fields) {
+            let field =
+                FieldName::parse(&field).map_err(|error| Refusal::bad_path(&field, &error))?;
+            fields.push(record.field(field));
+        }
+
+        if fields.len() == count_before {
+            let peer = name.to_owned();
+            let record = record.to_string();
+            return Err(Refusal::NothingOfRecord { peer, record }.into());
+        }
+    }
+    Ok(fields)
+}
+
+/// Refuses live reads that together would exceed a grant's hourly limit.
+fn require_reads_left(fields: &[LiveField], hour: u64, peer: &str) -> Result<(), Refusal> {
+    for (position, LiveField { grant, path, .. }) in fields.iter().enumerate() {
+        let earlier = fields[..position]
+            .iter()
+            .filter(|other| other.grant.id == grant.id)
+            .count();
+        let served = if grant.reads.hour == hour {
+            grant.reads.served as usize
+        } else {
+            0
+        };
+
+        if served + earlier >= grant.reads_per_hour as usize {
+            return Err(Refusal::TooManyReads {
+                peer: peer.to_owned(),
+                path: path.clone(),
+                most: u64::from(grant.reads_per_hour),
+            });
+        }
+    }
+    Ok(())
+}
+
+/// The whole hours since the Unix epoch.
+fn current_hour(tx: &Tx<'_>) -> u64 {
+    tx.wall().as_millis() / 3_600_000
 }

@@ -27,6 +27,8 @@ use crate::{
 };
 
 impl Live {
+    /// Writes fields, records whom each record in `about` is about, and replies once the changes
+    /// are delivered.
     pub(super) fn set(
         &mut self,
         tx: &mut Tx<'_>,
@@ -34,17 +36,19 @@ impl Live {
         items: &[SetItem],
         about: Vec<(RecordPath, String)>,
     ) -> StepResult<()> {
-        let about = about
-            .into_iter()
-            .map(|(record, name)| Ok((record, about::read(tx, &name, about::Origin::Typed)?)));
-        let about = about.collect::<StepResult<Vec<_>>>()?;
+        let mut subjects = Vec::new();
+        for (record, name) in about {
+            subjects.push((record, about::read(tx, &name, about::Origin::Typed)?));
+        }
+
         let written = record::set(tx, items)?;
-        let telling = self.tell_changes(tx, &written, &about)?;
+        let deliveries = self.tell_changes(tx, &written, &subjects)?;
         self.waits
-            .tell(tx, ticket, command::Set::output(written), telling);
+            .tell(tx, ticket, command::Set::output(written), deliveries);
         Ok(())
     }
 
+    /// Imports one page of items, and delivers the changes.
     pub(super) fn import(
         &mut self,
         tx: &mut Tx<'_>,
@@ -54,8 +58,8 @@ impl Live {
         let mut settled = std::mem::take(&mut page.settled).into_iter();
         let mut import = import::Import::begin(tx, page)?;
         for item in items {
-            let taken = import.take(tx, item, settled.next())?;
-            import.count(taken);
+            let outcome = import.take(tx, item, settled.next())?;
+            import.count(outcome);
         }
 
         let import::Imported {
@@ -69,6 +73,7 @@ impl Live {
         Ok(view)
     }
 
+    /// Undoes one page of an import, and delivers the changes.
     pub(super) fn undo_import(
         &mut self,
         tx: &mut Tx<'_>,
@@ -86,14 +91,22 @@ impl Live {
         Ok(view)
     }
 
-    fn tell_gone(&mut self, tx: &mut Tx<'_>, gone: &[Removed]) -> StepResult<()> {
+    /// Notifies the followers of fields that an import removed.
+    fn tell_gone(&mut self, tx: &mut Tx<'_>, removed: &[Removed]) -> StepResult<()> {
         let mut followers = delivery::Followers::of(tx)?;
         let mut marked = BTreeSet::new();
-        for one in gone {
-            let whose = about::audience(tx, &one.path.record)?;
-            let has_it = |peer, selector: &Selector| whose.goes_to(peer, selector);
-            marked.extend(followers.mark(tx, &one.path, Some(one.version), whose, has_it)?);
+        for field in removed {
+            let audience = about::audience(tx, &field.path.record)?;
+            let is_recipient = |peer, selector: &Selector| audience.goes_to(peer, selector);
+            marked.extend(followers.mark(
+                tx,
+                &field.path,
+                Some(field.version),
+                audience,
+                is_recipient,
+            )?);
         }
+
         self.wait_for_all(tx, &marked)?;
         self.cut_marked(tx, marked)?;
         Ok(())
@@ -109,54 +122,49 @@ impl Live {
     ) -> StepResult<Vec<Telling>> {
         let mut marked = reassign::records(tx, about, written)?;
         self.wait_for_all(tx, &marked)?;
+
         let mut followers = delivery::Followers::of(tx)?;
-        for one in written.iter().filter(|one| !one.unchanged) {
-            let whose = about::audience(tx, &one.path.record)?;
-            let has_it = |peer, selector: &Selector| whose.goes_to(peer, selector);
-            marked.extend(followers.mark(tx, &one.path, None, whose, has_it)?);
+        for field in written.iter().filter(|field| !field.unchanged) {
+            let audience = about::audience(tx, &field.path.record)?;
+            let is_recipient = |peer, selector: &Selector| audience.goes_to(peer, selector);
+            marked.extend(followers.mark(tx, &field.path, None, audience, is_recipient)?);
 
             // A record's id can be lent too, and it exists as soon as the record has a field.
-            if one.made_record {
-                marked.extend(followers.mark(
-                    tx,
-                    &one.path.record.field(FieldName::id()),
-                    None,
-                    whose,
-                    has_it,
-                )?);
+            if field.made_record {
+                let id_field = field.path.record.field(FieldName::id());
+                marked.extend(followers.mark(tx, &id_field, None, audience, is_recipient)?);
             }
 
             tx.happened(WatchEvent {
-                path: Some(one.path.text()),
+                path: Some(field.path.text()),
                 ..WatchEvent::new("field_changed", tx.wall())
             });
         }
         self.cut_marked(tx, marked)
     }
 
-    /// Keeps dialling these peers and replaces their posts, since their updates may take something
-    /// back.
+    /// Keeps dialling the holders of these grants and replaces their posts, since their updates may
+    /// remove a value.
     pub(super) fn wait_for_all(
         &mut self,
         tx: &mut Tx<'_>,
         marked: &BTreeSet<(RelationshipId, GrantId)>,
     ) -> StepResult<()> {
-        for peer in marked
-            .iter()
-            .map(|(peer, _)| *peer)
-            .collect::<BTreeSet<_>>()
-        {
+        let peers: BTreeSet<_> = marked.iter().map(|(peer, _)| *peer).collect();
+        for peer in peers {
             self.press_end(tx, &Relationship::load(tx, peer)?)?;
         }
         Ok(())
     }
 
+    /// Sends the due changes of these grants to the holders that are within reach. Returns one
+    /// pending delivery for each holder.
     pub(super) fn cut_marked(
         &mut self,
         tx: &mut Tx<'_>,
         marked: BTreeSet<(RelationshipId, GrantId)>,
     ) -> StepResult<Vec<Telling>> {
-        let mut telling: BTreeMap<RelationshipId, Telling> = BTreeMap::new();
+        let mut deliveries: BTreeMap<RelationshipId, Telling> = BTreeMap::new();
         for (id, grant) in marked {
             let relationship = Relationship::load(tx, id)?;
             let mut sequence = None;
@@ -173,7 +181,7 @@ impl Live {
             let because = self.withheld(&relationship);
             self.plan_post(tx, &relationship);
             let posting = Self::posting(&relationship, because);
-            let new = Telling {
+            let delivery = Telling {
                 relationship: id,
                 peer: relationship.petname,
                 sequence,
@@ -181,13 +189,16 @@ impl Live {
                 posting,
                 recall: None,
             };
-            let entry = telling.entry(id).or_insert(new);
+
+            // A holder's delivery is complete with its last entry, and only if all its grants have
+            // one.
+            let entry = deliveries.entry(id).or_insert(delivery);
             entry.sequence = match (entry.sequence, sequence) {
                 (Some(one), Some(other)) => Some(one.max(other)),
                 _ => None,
             };
         }
-        Ok(telling.into_values().collect())
+        Ok(deliveries.into_values().collect())
     }
 
     /// Why a value that changed does not reach a peer.
@@ -206,6 +217,7 @@ impl Live {
         }
     }
 
+    /// Removes a field or a whole record, and replies once its holders are notified.
     pub(super) fn remove(
         &mut self,
         tx: &mut Tx<'_>,
@@ -219,21 +231,19 @@ impl Live {
         let whose = about::audience(tx, record)?;
         let removed = record::remove(tx, record, field)?;
         let count = u64::try_from(removed.len()).unwrap_or(u64::MAX);
-        let telling = self.withdraw(
-            tx,
-            vec![Gone {
-                record: record.clone(),
-                whose,
-                fields: removed,
-            }],
-        )?;
 
+        let gone = Gone {
+            record: record.clone(),
+            whose,
+            fields: removed,
+        };
+        let deliveries = self.withdraw(tx, vec![gone])?;
         self.waits
-            .tell(tx, ticket, command::Remove::output(count), telling);
+            .tell(tx, ticket, command::Remove::output(count), deliveries);
         Ok(())
     }
 
-    /// Stops delivering removed fields, tells their holders, and makes the store's old bytes of
+    /// Stops delivering removed fields, notifies their holders, and makes the store's old bytes of
     /// them unreadable.
     pub(super) fn withdraw(
         &mut self,
@@ -244,7 +254,7 @@ impl Live {
             return Ok(Vec::new());
         }
 
-        let mut given = flight::under_way(tx, removed.iter().map(|gone| gone.whose))?;
+        let mut in_flight = flight::under_way(tx, removed.iter().map(|gone| gone.whose))?;
         let mut followers = delivery::Followers::of(tx)?;
         let mut marked = BTreeSet::new();
         let mut paths = BTreeSet::new();
@@ -255,7 +265,7 @@ impl Live {
             mut fields,
         } in removed
         {
-            let had_it = |peer, selector: &Selector| whose.goes_to(peer, selector);
+            let was_recipient = |peer, selector: &Selector| whose.goes_to(peer, selector);
             let id = record.field(FieldName::id());
             if record::present(tx, &id)?.is_none() {
                 fields.push(Removed {
@@ -265,39 +275,53 @@ impl Live {
             }
 
             marked.extend(delivery::withdraw_removed(
-                tx, &mut given, &record, &fields, had_it,
+                tx,
+                &mut in_flight,
+                &record,
+                &fields,
+                was_recipient,
             )?);
-            for one in fields {
-                marked.extend(followers.mark(tx, &one.path, Some(one.version), whose, had_it)?);
-                columns.insert((record.kind.clone(), one.path.field.clone()));
-                paths.insert(one.path);
+            for field in fields {
+                marked.extend(followers.mark(
+                    tx,
+                    &field.path,
+                    Some(field.version),
+                    whose,
+                    was_recipient,
+                )?);
+                columns.insert((record.kind.clone(), field.path.field.clone()));
+                paths.insert(field.path);
             }
             // The deleted rows become permanently unreadable once their bucket has a new key.
             Job::reseal(tx, tx.record_tag(&record)[0])?;
         }
 
         self.wait_for_all(tx, &marked)?;
-        let telling = self.cut_marked(tx, marked)?;
+        let deliveries = self.cut_marked(tx, marked)?;
+
         // Delivered payloads must become unreadable too: old bytes of the log's rows hold the chain
         // values that open them. A large company has too many grants to look for those, so its
         // round reseals every bucket.
         if Round::takes(tx, 0..=u8::MAX)? {
-            return Ok(telling);
+            return Ok(deliveries);
         }
 
-        let is_gone = |selector: &Selector| match selector {
+        let is_removed = |selector: &Selector| match selector {
             Selector::Field(path) => paths.contains(path),
             Selector::Column { kind, field } => columns.contains(&(kind.clone(), field.clone())),
         };
         for grant in Grant::all(tx)? {
             if grant.direction == Direction::Given
-                && grant.selectors.iter().any(|lent| is_gone(&lent.selector))
+                && grant
+                    .selectors
+                    .iter()
+                    .any(|lent| is_removed(&lent.selector))
             {
                 Job::reseal(tx, grant.relationship.as_bytes()[0])?;
                 // The grant's due marks named the record.
                 Job::reseal(tx, grant.id.as_bytes()[0])?;
             }
         }
-        Ok(telling)
+        Ok(deliveries)
     }
 }

@@ -1,5 +1,7 @@
 //! Commands that end grants, or a whole relationship.
 
+use std::collections::BTreeSet;
+
 use crate::{
     engine::{
         Live,
@@ -8,8 +10,8 @@ use crate::{
     model::{limits::SELECTORS_MAX, path::Selector, refusal::Refusal, time::Timestamp},
     peer::{about, backlog::Backlog, case::Case, log, relationship::Relationship},
     sharing::{
-        delivery, give_back,
-        grant::{self, Ended, Grant},
+        delivery, downloads, give_back,
+        grant::{Ended, Grant},
         grant_history,
         holding::drop_all,
         recalls::{self, Recalls},
@@ -18,7 +20,10 @@ use crate::{
         suspended, usage,
     },
     step::{
-        command::{self, Command, Direction, Hindrance, PeerState, Purge, RevokedView, Ticket},
+        command::{
+            self, Command, Direction, Hindrance, PeerState, Purge, RevokedGrant, RevokedView,
+            Ticket,
+        },
         job::Announce,
         tx::{StepResult, Tx},
     },
@@ -26,6 +31,7 @@ use crate::{
 };
 
 impl Live {
+    /// Ends a grant that we hold, and notifies its lender.
     pub(super) fn give_back(
         &mut self,
         tx: &mut Tx<'_>,
@@ -56,12 +62,13 @@ impl Live {
 
         let sequence = give_back::end(tx, &relationship, &mut give_back::held(tx, id)?)?;
         self.wait_for(tx, &relationship)?;
-        let telling = vec![self.telling(&relationship, sequence)];
+        let deliveries = vec![self.telling(&relationship, sequence)];
         self.waits
-            .tell(tx, ticket, command::GiveBack::output(()), telling);
+            .tell(tx, ticket, command::GiveBack::output(()), deliveries);
         Ok(())
     }
 
+    /// Revokes all that is left of one grant, which may be suspended.
     pub(super) fn revoke_grant(
         &mut self,
         tx: &mut Tx<'_>,
@@ -83,11 +90,12 @@ impl Live {
         }
 
         let relationship = Relationship::load(tx, grant.relationship)?;
-        let places = grant.live_selectors();
-        let revoked = take_back(tx, &relationship, &mut grant, &places)?;
+        let indices = grant.live_selectors();
+        let revoked = take_back(tx, &relationship, &mut grant, &indices)?;
         self.revoked(tx, ticket, &relationship, vec![(grant, revoked)])
     }
 
+    /// Revokes these selectors in all grants to a peer, or everything if there are none.
     pub(super) fn revoke_peer(
         &mut self,
         tx: &mut Tx<'_>,
@@ -104,38 +112,36 @@ impl Live {
         let relationship = Relationship::named(tx, peer)?;
         let is_swept = selectors.is_empty() && sweep(tx, &relationship)?;
 
+        let is_selected = |lent: &Selector| selectors.is_empty() || selectors.contains(lent);
         let mut revoked = Vec::new();
-        let mut missed: Vec<&Selector> = selectors.iter().collect();
+        let mut not_lent: Vec<&Selector> = selectors.iter().collect();
         for mut grant in Grant::with(tx, relationship.id)? {
-            if let Some(one) = suspended::end(tx, &grant, |lent| {
-                selectors.is_empty() || selectors.contains(lent)
-            })? {
-                missed.retain(|selector| !one.selectors.contains(selector));
-                revoked.push((grant, one));
+            if let Some(revocation) = suspended::end(tx, &grant, is_selected)? {
+                not_lent.retain(|selector| !revocation.selectors.contains(selector));
+                revoked.push((grant, revocation));
                 continue;
             }
             if grant.direction != Direction::Given || !grant.can_be_taken_back() {
                 continue;
             }
 
-            let places: Vec<u16> = grant
-                .live_selectors()
-                .into_iter()
-                .filter(|place| {
-                    let lent = grant.selector(*place);
-                    missed.retain(|selector| *selector != lent);
-                    selectors.is_empty() || selectors.contains(lent)
-                })
-                .collect();
-
-            if !places.is_empty() {
-                let one = take_back(tx, &relationship, &mut grant, &places)?;
-                revoked.push((grant, one));
+            let mut indices = Vec::new();
+            for index in grant.live_selectors() {
+                let lent = grant.selector(index);
+                not_lent.retain(|selector| *selector != lent);
+                if is_selected(lent) {
+                    indices.push(index);
+                }
+            }
+            if !indices.is_empty() {
+                let revocation = take_back(tx, &relationship, &mut grant, &indices)?;
+                revoked.push((grant, revocation));
             }
         }
-        let may_lack_loans = recalls::may_lack_loans(tx, &relationship)?;
-        if let Some(selector) = missed.first() {
-            if may_lack_loans {
+
+        let may_lack_grants = recalls::may_lack_loans(tx, &relationship)?;
+        if let Some(selector) = not_lent.first() {
+            if may_lack_grants {
                 return Err(Refusal::LoansUnlisted {
                     peer: peer.to_owned(),
                 }
@@ -150,8 +156,8 @@ impl Live {
 
         // A copy of a home learns that it is old only from the peer. Without a session, the sweep
         // has to go out.
-        let lists_all = !may_lack_loans && self.sessions.is_live(relationship.id);
-        if revoked.is_empty() && (lists_all || !is_swept) {
+        let knows_all_grants = !may_lack_grants && self.sessions.is_live(relationship.id);
+        if revoked.is_empty() && (knows_all_grants || !is_swept) {
             return Err(Refusal::NothingLent {
                 peer: peer.to_owned(),
                 selector: String::new(),
@@ -161,59 +167,40 @@ impl Live {
         self.revoked(tx, ticket, &relationship, revoked)
     }
 
+    /// Follows up on revocations that are already in the log: records them in the history, presses
+    /// for their delivery, and replies with what the peer can still read.
     fn revoked(
         &mut self,
         tx: &mut Tx<'_>,
         ticket: Ticket,
         relationship: &Relationship,
-        mut revoked: Vec<(Grant, crate::step::command::RevokedGrant)>,
+        mut revoked: Vec<(Grant, RevokedGrant)>,
     ) -> StepResult<()> {
         let selectors: Vec<Selector> = revoked
             .iter()
-            .flat_map(|(_, one)| one.selectors.clone())
+            .flat_map(|(_, revocation)| revocation.selectors.clone())
             .collect();
-        let still = still_lent(tx, relationship.id, &selectors)?;
-        let their = log::theirs(tx, relationship)?;
-        let seen = self
-            .sessions
-            .is_live(relationship.id)
-            .then(|| tx.wall())
-            .max(their.last_contact());
-        let heard = seen.map(|at| (at, Timestamp::NEVER));
-        let lease_until = revoked
-            .iter()
-            .filter_map(|(grant, _)| grant.readable_until(heard))
-            .max();
+        let still_lent = still_lent(tx, relationship.id, &selectors)?;
+
         // Another copy of this home may have lent for longer, or may renew the lease.
         let may_hold_unlisted = recalls::may_lack_loans(tx, relationship)?;
         let lease_until = if may_hold_unlisted {
             None
         } else {
-            lease_until.filter(|end| *end != Timestamp::NEVER)
+            self.last_lease_end(tx, relationship, &revoked)?
         };
+
         let mut downloaded = false;
-
-        for (grant, one) in &revoked {
-            // A grant names each selector once.
-            let taken = |lent: &grant::Lent| one.selectors.contains(&lent.selector);
-            for (place, _) in (0..).zip(&grant.selectors).filter(|(_, lent)| taken(lent)) {
-                downloaded |= crate::sharing::downloads::was_heard(tx, grant, place)?;
+        for (grant, revocation) in &revoked {
+            let mut indices = BTreeSet::new();
+            for (index, lent) in (0..).zip(&grant.selectors) {
+                // A grant names each selector once.
+                if revocation.selectors.contains(&lent.selector) {
+                    downloaded |= downloads::was_heard(tx, grant, index)?;
+                    indices.insert(usize::from(index));
+                }
             }
-
-            let places = grant
-                .selectors
-                .iter()
-                .enumerate()
-                .filter(|(_, lent)| taken(lent))
-                .map(|(place, _)| place);
-            grant_history::of_selectors(
-                tx,
-                relationship,
-                "revoked",
-                grant,
-                &places.collect(),
-                tx.wall(),
-            );
+            grant_history::of_selectors(tx, relationship, "revoked", grant, &indices, tx.wall());
         }
 
         // Cells of other selectors that shared a withdrawn payload are resent.
@@ -227,54 +214,81 @@ impl Live {
 
         self.plan_renewal(tx, relationship)?;
         self.press_end(tx, relationship)?;
-        let named = revoked
-            .iter()
-            .flat_map(|(grant, one)| recipients::of_selectors(&grant.recipients, &one.selectors));
-        let answer = command::RevokeGrant::output(RevokedView {
-            recipients: named.collect(),
-            revoked: revoked.into_iter().map(|(_, one)| one).collect(),
-            still_lent: still,
+
+        let named_recipients = revoked.iter().flat_map(|(grant, revocation)| {
+            recipients::of_selectors(&grant.recipients, &revocation.selectors)
+        });
+        let output = command::RevokeGrant::output(RevokedView {
+            recipients: named_recipients.collect(),
+            revoked: revoked
+                .into_iter()
+                .map(|(_, revocation)| revocation)
+                .collect(),
+            still_lent,
             purge: Purge::Awaited,
             lease_until,
             downloaded,
             may_hold_unlisted,
         });
-        let telling = vec![self.telling_of_end(tx, relationship)?];
-        self.waits.tell(tx, ticket, answer, telling);
+        let deliveries = vec![self.telling_of_end(tx, relationship)?];
+        self.waits.tell(tx, ticket, output, deliveries);
         Ok(())
+    }
+
+    /// Until when a holder that never learns of these revocations can read its copies. `None` if it
+    /// can read none, or has no such bound.
+    fn last_lease_end(
+        &self,
+        tx: &Tx<'_>,
+        holder: &Relationship,
+        revoked: &[(Grant, RevokedGrant)],
+    ) -> StepResult<Option<Timestamp>> {
+        let mut last_contact = log::theirs(tx, holder)?.last_contact();
+        if self.sessions.is_live(holder.id) {
+            last_contact = last_contact.max(Some(tx.wall()));
+        }
+
+        let newest_head = last_contact.map(|at| (at, Timestamp::NEVER));
+        let last_end = revoked
+            .iter()
+            .filter_map(|(grant, _)| grant.readable_until(newest_head))
+            .max();
+        Ok(last_end.filter(|end| *end != Timestamp::NEVER))
     }
 
     /// The delivery that the reply to a revocation waits for, by the log or by a recall.
     fn telling_of_end(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Telling> {
-        let mut telling = self.telling_newest(tx, peer)?;
+        let mut delivery = self.telling_newest(tx, peer)?;
         if !recalls::is_open(tx, peer)? {
-            return Ok(telling);
+            return Ok(delivery);
         }
 
         if recalls::may_lack_loans(tx, peer)? {
-            // The log can't speak for the loans of another copy, and its newest entry may be
-            // acknowledged already.
-            telling.sequence = None;
-            telling.posting = Posting::No;
+            // The log says nothing of the grants that another copy of this home made, and its
+            // newest entry may be acknowledged already.
+            delivery.sequence = None;
+            delivery.posting = Posting::No;
         }
+
         let is_away = matches!(
-            telling.because,
+            delivery.because,
             Hindrance::Offline | Hindrance::Unrecognised | Hindrance::Market
         );
-        let has_market = telling.sequence.is_none() && !peer.recall_boxes(tx)?.is_empty();
-        telling.recall = Some(Recalling {
+        let has_market = delivery.sequence.is_none() && !peer.recall_boxes(tx)?.is_empty();
+        delivery.recall = Some(Recalling {
             posting: if has_market {
                 Posting::Awaited
             } else {
                 Posting::No
             },
-            awaits_receipt: telling.sequence.is_none()
+            awaits_receipt: delivery.sequence.is_none()
                 && (!is_away || peer.doubts.objection.is_some()),
         });
-        Ok(telling)
+        Ok(delivery)
     }
 
-    /// Ends a relationship: revokes all that we lent, drops all that we hold, and tells the peer.
+    /// Ends a relationship: revokes all that we lent, drops all that we hold, and notifies the
+    /// peer.
     pub(super) fn forget(&mut self, tx: &mut Tx<'_>, ticket: Ticket, peer: &str) -> StepResult<()> {
         let mut relationship = Relationship::named(tx, peer)?;
         if relationship.state == PeerState::Pending {
@@ -301,29 +315,7 @@ impl Live {
         }
 
         sweep(tx, &relationship)?;
-        let mut revoked = Vec::new();
-        let at = tx.wall();
-        for mut grant in Grant::open_with(tx, relationship.id)? {
-            if grant.ended.is_some() {
-                continue;
-            }
-            match grant.direction {
-                Direction::Given => {
-                    let places = grant.live_selectors();
-                    take_back(tx, &relationship, &mut grant, &places)?;
-                    revoked.push(grant.shown.to_string());
-                }
-                Direction::Held => {
-                    drop_all(
-                        tx,
-                        &relationship,
-                        &mut grant,
-                        Ended::Revoked { at },
-                        Announce::Tell,
-                    )?;
-                }
-            }
-        }
+        let revoked = end_all_grants(tx, &relationship)?;
 
         Backlog::of(tx, relationship.id)?.shred_payloads(tx)?;
         suspended::forget(tx, relationship.id)?;
@@ -334,14 +326,40 @@ impl Live {
         crate::exchanges::rights::parcel::release(tx, &relationship)?;
         crate::exchanges::wishes::closed(tx, &relationship)?;
         crate::exchanges::devices::blocked_here(tx, &relationship)?;
-        let telling = vec![self.telling_of_end(tx, &relationship)?];
+
+        let deliveries = vec![self.telling_of_end(tx, &relationship)?];
         self.waits
-            .tell(tx, ticket, command::Forget::output(revoked), telling);
+            .tell(tx, ticket, command::Forget::output(revoked), deliveries);
         Ok(())
     }
 }
 
-/// Has a person's loans end that this copy of her home does not know. Returns whether it did.
+/// Revokes all that we lend to a peer, and drops all that we hold of it. Returns the ids of the
+/// revoked grants.
+fn end_all_grants(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<Vec<String>> {
+    let mut revoked = Vec::new();
+    for mut grant in Grant::open_with(tx, peer.id)? {
+        if grant.ended.is_some() {
+            continue;
+        }
+
+        match grant.direction {
+            Direction::Given => {
+                let indices = grant.live_selectors();
+                take_back(tx, peer, &mut grant, &indices)?;
+                revoked.push(grant.shown.to_string());
+            }
+            Direction::Held => {
+                let ended = Ended::Revoked { at: tx.wall() };
+                drop_all(tx, peer, &mut grant, ended, Announce::Tell)?;
+            }
+        }
+    }
+    Ok(revoked)
+}
+
+/// Queues a sweep, which also ends the grants that this copy of a person's home does not know.
+/// Returns whether it did: a company and a pending relationship send none.
 fn sweep(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<bool> {
     if peer.state == PeerState::Pending || about::is_companys(tx)? {
         return Ok(false);

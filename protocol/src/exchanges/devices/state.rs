@@ -1,4 +1,4 @@
-//! What a device shows to those that are linked with it: its details, and a list of its loans
+//! What a device shows to those that are linked with it: its details, and a list of its grants
 //! without their values.
 
 use serde::{Deserialize, Serialize};
@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     model::{
         codec::Coded,
-        id::{GrantId, RelationshipId},
+        id::GrantId,
         limits::{DEVICE_DETAIL_MAX_BYTES, DEVICE_LOANS_MAX_BYTES, SELECTORS_MAX},
         path::{FieldPath, Selector},
         purpose::Purpose,
@@ -46,10 +46,11 @@ pub const DETAILS: [&str; 14] = [
 /// The payload of [`super::DeviceEntry::State`].
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DeviceState {
+    /// Those of [`DETAILS`] that have a value, in that order.
     pub details: Vec<Detail>,
-    /// The newest first.
+    /// Its grants, the newest first.
     pub loans: Vec<Loan>,
-    /// How many older loans had no room.
+    /// How many older grants did not fit.
     pub unlisted: u32,
 }
 
@@ -60,6 +61,7 @@ impl Coded for DeviceState {
 /// One of [`DETAILS`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Detail {
+    /// The field's name.
     pub field: String,
     /// The value as it is typed.
     pub value: String,
@@ -67,21 +69,26 @@ pub struct Detail {
     pub at: Timestamp,
 }
 
-/// A loan of that device that is active, or whose holder has not heard of its end.
+/// A grant of that device that is active, or whose end has not reached its holder.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Loan {
+    /// Its id.
     pub grant: GrantId,
     /// The holder's name on that device.
     pub peer: String,
+    /// What the holder may still read.
     pub selectors: Vec<Selector>,
+    /// What it is lent for.
     pub purpose: Purpose,
+    /// When it expires. `None` if it has no end.
     pub until: Option<Timestamp>,
 }
 
 impl Coded for Loan {}
 
 impl DeviceState {
-    /// The state of this device, and which of its loans have not reached their holders.
+    /// Builds the state of this device, and lists which of its grants have not reached their
+    /// holders.
     pub(super) fn ours(tx: &Tx<'_>) -> StoreResult<(Self, Vec<UndeliveredLoan>)> {
         let mut state = Self {
             details: details(tx)?,
@@ -91,14 +98,14 @@ impl DeviceState {
         let mut size_bytes = 0;
         for (holder, grant) in untold(tx)?.into_iter().chain(lent(tx)?) {
             let evidence = Evidence::of(tx, &holder)?;
-            let is_taken_back = grant.ended.is_some();
-            // What was taken back stays listed for as long as the holder may read it.
-            let is_untold = evidence.is_untold(&grant, tx.wall());
+            let is_revoked = grant.ended.is_some();
+            // What was revoked stays listed for as long as the holder may read it.
+            let is_end_undelivered = evidence.is_untold(&grant, tx.wall());
             let shown = grant
                 .selectors
                 .iter()
-                .filter(|lent| lent.taken_back.is_none() || is_untold && !lent.purged);
-            let loan = Loan {
+                .filter(|lent| lent.taken_back.is_none() || (is_end_undelivered && !lent.purged));
+            let listed = Loan {
                 grant: grant.id,
                 peer: holder.petname,
                 selectors: shown.map(|lent| lent.selector.clone()).collect(),
@@ -106,18 +113,18 @@ impl DeviceState {
                 until: grant.not_after,
             };
 
-            size_bytes += loan.encoded_bytes();
+            size_bytes += listed.encoded_bytes();
             if size_bytes > DEVICE_LOANS_MAX_BYTES {
                 state.unlisted += 1;
                 continue;
             }
-            state.loans.push(loan);
+            state.loans.push(listed);
 
             let delivery = evidence.of_grant(tx, &grant)?;
             if delivery < Delivery::Delivered {
                 undelivered.push(UndeliveredLoan {
                     grant: grant.id,
-                    is_taken_back,
+                    is_taken_back: is_revoked,
                     is_kept: delivery == Delivery::Kept,
                 });
             }
@@ -130,14 +137,15 @@ impl WithinLimits for DeviceState {
     fn is_within_limits(&self) -> bool {
         // Each known field may come once, in the order of the list.
         let mut known = DETAILS.iter();
-        let fits = |detail: &Detail| {
-            known.any(|it| *it == detail.field) && detail.value.len() <= DEVICE_DETAIL_MAX_BYTES
+        let is_valid = |detail: &Detail| {
+            known.any(|field| *field == detail.field)
+                && detail.value.len() <= DEVICE_DETAIL_MAX_BYTES
         };
-        self.details.iter().all(fits)
+        self.details.iter().all(is_valid)
             && self
                 .loans
                 .iter()
-                .all(|loan| is_petname(&loan.peer) && loan.selectors.len() <= SELECTORS_MAX)
+                .all(|listed| is_petname(&listed.peer) && listed.selectors.len() <= SELECTORS_MAX)
     }
 }
 
@@ -155,7 +163,7 @@ impl Detail {
     }
 }
 
-/// Our own details.
+/// Loads our own details, without those that are too long to send.
 pub(super) fn details(tx: &Tx<'_>) -> StoreResult<Vec<Detail>> {
     let mut details = Vec::new();
     for field in DETAILS {
@@ -175,37 +183,38 @@ pub(super) fn details(tx: &Tx<'_>) -> StoreResult<Vec<Detail>> {
     Ok(details)
 }
 
-/// Our active loans with their holders, newest first. Those to assistants belong to this computer
+/// Our active grants with their holders, newest first. Those to assistants belong to this computer
 /// alone.
 pub(super) fn lent(tx: &Tx<'_>) -> StoreResult<Vec<(Relationship, Grant)>> {
-    let mut lent = Vec::new();
-    for grant in Grant::all_open(tx)?
-        .into_iter()
-        .filter(|grant| grant.is_lending(tx.wall()))
-    {
+    let mut grants = Vec::new();
+    for grant in Grant::all_open(tx)? {
+        if !grant.is_lending(tx.wall()) {
+            continue;
+        }
+
         let holder = Relationship::load(tx, grant.relationship)?;
         if holder.their_profile.kind != NodeKind::Agent {
-            lent.push((holder, grant));
+            grants.push((holder, grant));
         }
     }
 
-    lent.sort_by_key(|(_, grant)| std::cmp::Reverse((grant.not_before, grant.id)));
-    Ok(lent)
+    grants.sort_by_key(|(_, grant)| std::cmp::Reverse((grant.not_before, grant.id)));
+    Ok(grants)
 }
 
-/// Our loans that were taken back, and whose holders have not heard that.
+/// Our revoked grants whose end has not reached their holders.
 fn untold(tx: &Tx<'_>) -> StoreResult<Vec<(Relationship, Grant)>> {
-    let mut untold = Vec::new();
+    let mut grants = Vec::new();
     for key in tx.keys(&Key::table(Table::Recalls))? {
-        let id = RelationshipId::from_bytes(key.sixteen(0));
+        let id = key.relationship_id();
         let evidence = Evidence::of(tx, &Relationship::load(tx, id)?)?;
         for grant in Grant::with(tx, id)? {
             if grant.ended.is_some() && evidence.is_untold(&grant, tx.wall()) {
-                untold.push((Relationship::load(tx, id)?, grant));
+                grants.push((Relationship::load(tx, id)?, grant));
             }
         }
     }
 
-    untold.retain(|(holder, _)| holder.their_profile.kind != NodeKind::Agent);
-    Ok(untold)
+    grants.retain(|(holder, _)| holder.their_profile.kind != NodeKind::Agent);
+    Ok(grants)
 }

@@ -1,5 +1,5 @@
-//! The tasks that mark a device, keep linked devices up to date, list them, and ask one to take a
-//! loan back.
+//! The tasks that mark a device, keep linked devices up to date, list them, and ask one to revoke a
+//! grant.
 
 use allod_crypto::{Zeroizing, sha256};
 
@@ -49,12 +49,12 @@ impl Task for Mark {
             return Err(Refusal::NotADevice {}.into());
         }
 
-        if DeviceRow::all(tx)?
+        let devices = DeviceRow::all(tx)?;
+        let open_count = devices
             .iter()
             .filter(|(other, _)| other.state != PeerState::Closed)
-            .count()
-            >= DEVICES_MAX
-        {
+            .count();
+        if open_count >= DEVICES_MAX {
             return Err(Refusal::TooManyDevices {
                 most: DEVICES_MAX as u64,
             }
@@ -66,8 +66,8 @@ impl Task for Mark {
     }
 }
 
-/// Tells each device what it does not know yet. The node runs it at its start, and after records or
-/// loans change.
+/// Sends each device what it does not know yet. The node runs it at its start, and after records or
+/// grants change.
 ///
 /// The output is the relationships whose link a restore or a conflict has ended. The caller closes
 /// them.
@@ -86,14 +86,14 @@ impl Task for Tend {
             }
             match row.state(tx, &peer)? {
                 LinkState::Blocked if peer.state != PeerState::Closed => ended.push(peer.id),
-                // By then the leases of a device that is no longer opened have run out.
-                LinkState::Blocked
-                    if row
+                LinkState::Blocked => {
+                    // By then the leases of a device that is no longer opened have run out.
+                    let outdated = row
                         .theirs
-                        .take_if(|(_, at)| tx.wall().since(*at) > LEASE_MAX)
-                        .is_some() =>
-                {
-                    row.save_shredding(tx, peer.id)?;
+                        .take_if(|(_, at)| tx.wall().since(*at) > LEASE_MAX);
+                    if outdated.is_some() {
+                        row.save_shredding(tx, peer.id)?;
+                    }
                 }
                 state @ (LinkState::Waiting | LinkState::Linked) if peer.gets_values() => {
                     tell(tx, &peer, row, state)?
@@ -105,6 +105,7 @@ impl Task for Tend {
     }
 }
 
+/// Sends our mark if it has not been sent, and our state to a linked device if it has changed.
 fn tell(
     tx: &mut Tx<'_>,
     peer: &Relationship,
@@ -112,65 +113,89 @@ fn tell(
     state: LinkState,
 ) -> StepResult<()> {
     if !row.has_told_mark {
-        // An older program stays waiting until it is updated.
-        let Some(_) = unless_too_old(log::append(tx, peer, &DeviceEntry::Marked, None))? else {
+        // A device with an older release stays waiting until it is updated.
+        if unless_too_old(log::append(tx, peer, &DeviceEntry::Marked, None))?.is_none() {
             return Ok(());
-        };
+        }
         row.has_told_mark = true;
         tx.put(&Key::device(peer.id), &row);
     }
 
-    if state == LinkState::Linked {
-        let (ours, undelivered) = DeviceState::ours(tx)?;
-        let payload = Zeroizing::new(ours.encode());
-        let extras = if undelivered.is_empty() {
-            Extras::default()
-        } else {
-            Extras::default().with(&UndeliveredLoans(undelivered))
-        };
-        let digest = sha256(&[&payload, &extras.behind(Vec::new())]);
-        if row.sent.is_none_or(|(sent, _)| sent != digest) {
-            row.withdraw(tx, peer);
-            let sequence = unless_too_old(log::append_with(
-                tx,
-                peer,
-                &DeviceEntry::State,
-                &extras,
-                Some(&payload),
-            ))?;
-            row.sent = sequence.map(|sequence| (digest, sequence));
-            tx.put(&Key::device(peer.id), &row);
-        }
+    if state != LinkState::Linked {
+        return Ok(());
     }
+
+    let (own_state, undelivered) = DeviceState::ours(tx)?;
+    let payload = Zeroizing::new(own_state.encode());
+    let extras = if undelivered.is_empty() {
+        Extras::default()
+    } else {
+        Extras::default().with(&UndeliveredLoans(undelivered))
+    };
+    let digest = sha256(&[&payload, &extras.behind(Vec::new())]);
+    if row.sent.is_some_and(|(sent, _)| sent == digest) {
+        return Ok(());
+    }
+
+    row.withdraw(tx, peer);
+    let appended = log::append_with(tx, peer, &DeviceEntry::State, &extras, Some(&payload));
+    row.sent = unless_too_old(appended)?.map(|sequence| (digest, sequence));
+    tx.put(&Key::device(peer.id), &row);
     Ok(())
 }
 
 /// A device as its person sees it.
 #[derive(Debug)]
 pub struct DeviceView {
+    /// The relationship with it.
     pub id: RelationshipId,
+    /// Its petname.
     pub name: String,
+    /// How far the link has come.
     pub state: LinkState,
     /// Whether our side ended the link.
     pub is_blocked_here: bool,
+    /// When we were last in contact with it.
     pub last_seen: Option<Timestamp>,
-    /// Its loans that their holders may still read.
+    /// Its grants that their holders may still read.
     pub loans: Vec<DeviceLoan>,
+    /// How many of its grants did not fit in its list.
     pub unlisted: u32,
     /// Its details that we lack, or that differ and were written later there, each with our value.
     pub newer: Vec<(Detail, Option<String>)>,
 }
 
-/// A loan of another device.
+/// A grant of another device.
 #[derive(Debug)]
 pub struct DeviceLoan {
+    /// The grant, as the device lists it.
     pub loan: Loan,
-    /// Whether we have asked the device to take it back.
+    /// Whether we have asked the device to revoke it.
     pub is_requested: bool,
-    /// Whether the device has taken it back. The holder has not heard that yet.
+    /// Whether the device has revoked it. That has not reached the holder yet.
     pub is_taken_back: bool,
-    /// How far the loan has come, or else its end, when the device last said.
+    /// How far the grant or its end had come when the device last reported.
     pub delivery: Delivery,
+}
+
+impl DeviceRow {
+    /// Adds what we know about its revocation and delivery to a grant that the device lists.
+    fn grant_view(&self, listed: Loan) -> DeviceLoan {
+        let undelivered = self
+            .undelivered
+            .iter()
+            .find(|undelivered| undelivered.grant == listed.grant);
+        DeviceLoan {
+            is_requested: self.requested.contains(&listed.grant),
+            is_taken_back: undelivered.is_some_and(|undelivered| undelivered.is_taken_back),
+            delivery: match undelivered {
+                Some(undelivered) if undelivered.is_kept => Delivery::Kept,
+                Some(_) => Delivery::Queued,
+                None => Delivery::Delivered,
+            },
+            loan: listed,
+        }
+    }
 }
 
 /// Lists the devices, with the blocked ones.
@@ -182,41 +207,28 @@ impl Task for List {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<DeviceView>> {
         let mut views = Vec::new();
-        for (peer, row) in DeviceRow::all(tx)? {
+        for (peer, mut row) in DeviceRow::all(tx)? {
             let state = row.state(tx, &peer)?;
             let last_seen = log::theirs(tx, &peer)?.last_contact();
-            let (shown, heard) = row.theirs.unzip();
-            let DeviceState {
-                details,
-                mut loans,
-                unlisted,
-            } = shown.unwrap_or_default();
-            loans.retain(|loan| loan.until.is_none_or(|until| tx.wall() < until));
+            let (their_state, received_at) = row.theirs.take().unzip();
+            let their_state = their_state.unwrap_or_default();
 
-            let with_request = |loan: Loan| {
-                let undelivered = row.undelivered.iter().find(|one| one.grant == loan.grant);
-                DeviceLoan {
-                    is_requested: row.requested.contains(&loan.grant),
-                    is_taken_back: undelivered.is_some_and(|one| one.is_taken_back),
-                    delivery: match undelivered {
-                        Some(one) if one.is_kept => Delivery::Kept,
-                        Some(_) => Delivery::Queued,
-                        None => Delivery::Delivered,
-                    },
-                    loan,
-                }
-            };
+            let mut grants = their_state.loans;
+            grants.retain(|listed| listed.until.is_none_or(|until| tx.wall() < until));
 
             views.push(DeviceView {
                 id: peer.id,
                 name: peer.petname,
                 state,
                 is_blocked_here: row.is_blocked_here,
-                last_seen: last_seen.max(heard),
-                loans: loans.into_iter().map(with_request).collect(),
-                unlisted,
+                last_seen: last_seen.max(received_at),
+                loans: grants
+                    .into_iter()
+                    .map(|listed| row.grant_view(listed))
+                    .collect(),
+                unlisted: their_state.unlisted,
                 newer: if state == LinkState::Linked {
-                    newer(tx, details)?
+                    newer(tx, their_state.details)?
                 } else {
                     Vec::new()
                 },
@@ -226,22 +238,25 @@ impl Task for List {
     }
 }
 
+/// Those of a device's details that we lack, or that differ and were written later there, each with
+/// our value.
 fn newer(tx: &Tx<'_>, details: Vec<Detail>) -> StoreResult<Vec<(Detail, Option<String>)>> {
     let mut newer = Vec::new();
     for detail in details {
-        let ours =
-            record::present(tx, &detail.path())?.map(|ours| (ours.value.to_string(), ours.at));
-        if ours
-            .as_ref()
-            .is_none_or(|(value, at)| *value != detail.value && *at < detail.at)
-        {
-            newer.push((detail, ours.map(|(value, _)| value)));
+        let Some(own) = record::present(tx, &detail.path())? else {
+            newer.push((detail, None));
+            continue;
+        };
+
+        let own_value = own.value.to_string();
+        if own_value != detail.value && own.at < detail.at {
+            newer.push((detail, Some(own_value)));
         }
     }
     Ok(newer)
 }
 
-/// Asks the linked device that lists the loan with this id to take it back. The output is that
+/// Asks the linked device that lists the grant with this id to revoke it. The output is that
 /// device's name.
 #[derive(Debug)]
 pub struct AskToTakeBack(pub String);

@@ -53,29 +53,38 @@ pub(crate) fn open_choice(tx: &Tx<'_>, post: &[u8]) -> StoreResult<Option<Invita
 
     let is_taken =
         !matches!(own.audience, Audience::Everybody) && !own.chosen_by(tx, 1)?.is_empty();
-    let may = own.ending(tx.wall()).is_none() && !is_taken;
+    let is_available = own.ending(tx.wall()).is_none() && !is_taken;
     Ok(Invitation::from_bytes(&choice.invitation)
         .ok()
-        .filter(|invitation| may && invitation.addresses().is_empty()))
+        .filter(|invitation| is_available && invitation.addresses().is_empty()))
 }
 
+/// Finds the offer that a choice names, by its own id or by that of its post.
 fn chosen(tx: &Tx<'_>, body: &Chosen) -> StoreResult<Option<OwnOffer>> {
-    OwnOffer::find(tx, body.offer)?
-        .map_or_else(|| OwnOffer::posted_as(tx, body.offer), |own| Ok(Some(own)))
+    match OwnOffer::find(tx, body.offer)? {
+        Some(own) => Ok(Some(own)),
+        None => OwnOffer::posted_as(tx, body.offer),
+    }
 }
 
-/// An offer names no recipients, so the loan of a choice allows none. This asks for what ours would
-/// get of it.
+/// Asks for the fields that our recipients would get. An offer names no recipients, so the grant
+/// that follows a choice allows none.
 fn ask_for_recipients(tx: &mut Tx<'_>, peer: &Relationship, offer: &Offer) -> StepResult<()> {
-    const ONCE_IN: Duration = Duration::from_secs(86_400);
-    let mut selectors = Vec::from_iter(offer.asks.iter().cloned().map(Selector::Field));
+    const ASK_INTERVAL: Duration = Duration::from_secs(86_400);
+
+    let mut selectors: Vec<_> = offer.asks.iter().cloned().map(Selector::Field).collect();
     let named =
         recipients::of_selectors(&recipients::ours(tx, offer.purpose.as_str())?, &selectors);
-    selectors.retain(|selector| named.iter().any(|one| one.selectors.contains(selector)));
+    selectors.retain(|selector| {
+        named
+            .iter()
+            .any(|recipient| recipient.selectors.contains(selector))
+    });
 
     // A customer who chooses again and again must not fill our store with asks.
-    let is_repeated =
-        |ask: &Ask| ask.is_ours() && ask.recipients == named && tx.wall().since(ask.at) < ONCE_IN;
+    let is_repeated = |ask: &Ask| {
+        ask.is_ours() && ask.recipients == named && tx.wall().since(ask.at) < ASK_INTERVAL
+    };
     if named.is_empty()
         || peer.state != PeerState::Paired
         || Ask::with(tx, peer.id)?.iter().any(is_repeated)
@@ -98,7 +107,7 @@ fn ask_for_recipients(tx: &mut Tx<'_>, peer: &Relationship, offer: &Offer) -> St
     match tx.attempt(|tx| ask::ask(tx, peer, &lending, &[], Some(offer.name.as_str()), None)) {
         // Failing here would block the peer's log.
         Ok(_) | Err(StepError::Refused(_)) => Ok(()),
-        Err(stop) => Err(stop),
+        Err(error) => Err(error),
     }
 }
 
@@ -108,27 +117,27 @@ impl EntryHandler for Chosen {
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
-        let is_hers = |own: &OwnOffer| match own.audience {
+        let is_open_to_peer = |own: &OwnOffer| match own.audience {
             Audience::Peer { relationship, .. } => relationship == peer.id,
             Audience::Everybody | Audience::Stranger { .. } => true,
         };
-        Ok(chosen(tx, self)?.filter(is_hers).map(drop))
+        Ok(chosen(tx, self)?.filter(is_open_to_peer).map(drop))
     }
 
-    /// A choice that crossed the offer's end is noted too, since the customer's loan may follow.
+    /// A choice that crossed the offer's end is noted too, since the customer's grant may follow.
     /// But no terms are signed for it.
     fn apply(
-        said: &Authorized<Self>,
+        entry: &Authorized<Self>,
         (): (),
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        let Some(own) = chosen(tx, said.body())? else {
+        let Some(own) = chosen(tx, entry.body())? else {
             return Ok(());
         };
 
         let key = own.choosers_key().and(peer.id.as_bytes());
-        if !said.body().stands {
+        if !entry.body().stands {
             if tx.has(&key)? {
                 tx.delete(&key);
                 watch_event::of_case(tx, peer, "offer_unchosen", own.id);
@@ -158,6 +167,10 @@ impl EntryHandler for Chosen {
     }
 
     fn line(&self, _: &Names<'_, '_>) -> StoreResult<LogLine> {
-        Ok(LogLine::new(Self::LINES[usize::from(!self.stands)].0))
+        Ok(LogLine::new(if self.stands {
+            "log-chosen"
+        } else {
+            "log-choice-ended"
+        }))
     }
 }

@@ -21,19 +21,23 @@ use crate::{
 pub struct Wished {
     /// It is drawn for this company alone.
     pub wish: IntentId,
+    /// What kind of thing is wanted.
     pub category: Category,
+    /// Where it is wanted.
     pub area: Area,
-    /// In days since 1970.
+    /// The last day on which it is open, in days since 1970.
     pub last_day: u16,
     /// The terms under which the user would lend. They bind nobody until both have signed them.
     pub terms: Vec<Clause>,
 }
 
-/// What a wish tells about its owner. It is a payload, so that it is in no log once the wish has
+/// What a wish reveals about its owner. It is a payload, so that it is in no log once the wish has
 /// ended.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub struct Told {
+    /// The computed answers that the person chose to reveal, with their values.
     pub tells: Vec<(ComputedAnswer, Scalar)>,
+    /// The person's own description of the wish.
     pub says: String,
 }
 
@@ -44,6 +48,7 @@ impl Coded for Told {
 /// A wish is over. It gives no reason, so a company that lost does not learn that another won.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WishEnded {
+    /// The id under which this company knows the wish.
     pub wish: IntentId,
 }
 
@@ -51,23 +56,27 @@ pub struct WishEnded {
 /// ascending order.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Followed {
+    /// Empty if the person stops following.
     pub categories: Vec<Category>,
 }
 
 /// A quote, or a standing offer for a follower.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Offered {
+    /// The company's id for it.
     pub id: OfferId,
     /// The wish that it answers, if it is a quote.
     pub wish: Option<IntentId>,
     /// Whether the company signs that wish's terms when the quote is chosen.
     pub takes_wish_terms: bool,
+    /// What is offered.
     pub offer: Offer,
 }
 
 /// An offer can no longer be chosen.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Withdrawn {
+    /// The id that it had in its [`Offered`].
     pub offer: OfferId,
 }
 
@@ -76,6 +85,7 @@ pub struct Withdrawn {
 pub struct Chosen {
     /// Its id in an [`Offered`], or that of its post.
     pub offer: OfferId,
+    /// `false` if an earlier choice came to nothing.
     pub stands: bool,
 }
 
@@ -90,7 +100,8 @@ impl WithinLimits for Wished {
 
 impl WithinLimits for Followed {
     fn is_within_limits(&self) -> bool {
-        self.categories.is_sorted_by(|one, next| one < next)
+        self.categories
+            .is_sorted_by(|previous, next| previous < next)
     }
 }
 

@@ -2,7 +2,7 @@
 //! offers.
 //!
 //! The company notes which offers each follower has, and sends the difference. So the job that
-//! tells all followers can begin again at any time, and one who was left out catches up at the next
+//! updates all followers can restart at any time, and one who was left out catches up at the next
 //! connection.
 
 use std::{
@@ -55,12 +55,12 @@ const AT_ONCE: usize = 50;
 const CHANGES_MAX: u8 = 8;
 const DAY: Duration = Duration::from_secs(86_400);
 
-/// One side's row.
+/// A person's subscription to a company's standing offers, as either side stores it.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct Following {
     pub(crate) relationship: RelationshipId,
     is_ours: bool,
-    /// Empty only at a company, which keeps the row for a day after the customer stopped.
+    /// Empty only at a company, which retains the row for a day after the customer stopped.
     pub(crate) categories: Vec<Category>,
     /// At the company: the offers that the customer was sent.
     has: Vec<(OfferId, Category)>,
@@ -70,47 +70,53 @@ pub struct Following {
 
 impl Coded for Following {}
 
+/// The prefix of the standing offers that we have received from a company.
 fn held_key(peer: RelationshipId) -> Key {
     Key::table(Table::FollowedOffers).and(peer.as_bytes())
 }
 
 impl Following {
-    fn new(relationship: RelationshipId, is_ours: bool) -> Self {
+    /// The empty row of a person who follows this company.
+    fn outgoing(relationship: RelationshipId) -> Self {
+        Self {
+            is_ours: true,
+            ..Self::incoming(relationship)
+        }
+    }
+
+    /// The empty row of a company that this customer follows.
+    fn incoming(relationship: RelationshipId) -> Self {
         Self {
             relationship,
-            is_ours,
+            is_ours: false,
             categories: Vec::new(),
             has: Vec::new(),
             changes: None,
         }
     }
 
-    /// Tells a company what we follow from now on, and drops its other offers.
+    /// Notifies a company of what we follow from now on, and drops its other offers.
     pub(crate) fn set(
         tx: &mut Tx<'_>,
         peer: &Relationship,
         categories: Vec<Category>,
     ) -> StepResult<()> {
-        let row = Self::find(tx, peer.id, ONLY)?.unwrap_or_else(|| Self::new(peer.id, true));
+        let row = Self::find(tx, peer.id, ONLY)?.unwrap_or_else(|| Self::outgoing(peer.id));
         if !row.is_ours || row.categories == categories {
             return Ok(());
         }
 
-        let told = log::append(
-            tx,
-            peer,
-            &Followed {
-                categories: categories.clone(),
-            },
-            None,
-        );
-
-        // A company must not keep the user following by claiming that it can't read this.
+        let body = Followed {
+            categories: categories.clone(),
+        };
+        let appended = log::append(tx, peer, &body, None);
         if categories.is_empty() {
-            unless_too_old(told).map(drop)
+            // A company must not keep the user following by claiming that it can't read this.
+            unless_too_old(appended)?;
         } else {
-            told.map(drop)
-        }?;
+            appended?;
+        }
+
         for (key, held) in tx.scan_all::<Offered>(&held_key(peer.id))? {
             if !categories.contains(&held.offer.category) {
                 tx.delete(&key);
@@ -127,15 +133,15 @@ impl Following {
     /// The standing offers that we hold of one company or of all, without those that have expired.
     pub(crate) fn offers(
         tx: &Tx<'_>,
-        of: Option<RelationshipId>,
+        company: Option<RelationshipId>,
     ) -> StoreResult<Vec<(RelationshipId, Offered)>> {
         let rows =
-            tx.scan_all::<Offered>(&of.map_or(Key::table(Table::FollowedOffers), held_key))?;
+            tx.scan_all::<Offered>(&company.map_or(Key::table(Table::FollowedOffers), held_key))?;
         let valid = rows
             .into_iter()
             .filter(|(_, held)| tx.wall() < held.offer.until);
         Ok(valid
-            .map(|(key, held)| (key.sixteen(0).into(), held))
+            .map(|(key, held)| (key.first_id().into(), held))
             .collect())
     }
 
@@ -145,6 +151,7 @@ impl Following {
             .and(ONLY.as_bytes())
     }
 
+    /// Deletes the row, and the offers that were received under it.
     pub(super) fn remove(self, tx: &mut Tx<'_>) -> StoreResult<()> {
         tx.delete(&Self::row_key(self.relationship));
         tx.delete_all(&held_key(self.relationship))
@@ -157,31 +164,31 @@ impl Following {
         peer: &Relationship,
         standing: &[OwnOffer],
     ) -> StepResult<()> {
-        let is_restless = self.changes.is_some_and(|(count, _)| count > CHANGES_MAX);
+        let changes_too_often = self.changes.is_some_and(|(count, _)| count > CHANGES_MAX);
         // Two shards that publish at once can pass the limit together, and a follower takes no more
         // than that.
         let followed = standing
             .iter()
             .filter(|own| self.categories.contains(&own.offer.category));
-        let wanted: Vec<&OwnOffer> = followed.take(STANDING_MAX).collect();
-        let has: Vec<_> = wanted
+        let offers: Vec<&OwnOffer> = followed.take(STANDING_MAX).collect();
+        let offer_ids: Vec<_> = offers
             .iter()
             .map(|own| (own.id, own.offer.category))
             .collect();
 
         if self.is_ours
-            || is_restless
-            || has == self.has
+            || changes_too_often
+            || offer_ids == self.has
             || !matches!(peer.state, PeerState::Paired | PeerState::Restored)
         {
             return Ok(());
         }
 
-        for (offer, _) in self.has.iter().filter(|one| !has.contains(one)) {
+        for (offer, _) in self.has.iter().filter(|sent| !offer_ids.contains(sent)) {
             unless_too_old(log::append(tx, peer, &Withdrawn { offer: *offer }, None))?;
         }
 
-        for own in wanted
+        for own in offers
             .iter()
             .filter(|own| self.has.iter().all(|(id, _)| *id != own.id))
         {
@@ -194,7 +201,7 @@ impl Following {
             unless_too_old(log::append(tx, peer, &body, None))?;
         }
 
-        self.has = has;
+        self.has = offer_ids;
         self.save(tx);
         Ok(())
     }
@@ -209,7 +216,7 @@ pub(crate) fn catch_up(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
     row.tell(tx, peer, &standing)
 }
 
-/// Starts the job that tells all followers, or has it begin again.
+/// Starts or restarts the job that updates all followers.
 pub(super) fn plan(tx: &mut Tx<'_>) {
     tx.put(
         &Key::job([Table::Offers.byte(); 16]),
@@ -232,7 +239,8 @@ pub(crate) fn tell_followers(
         let peer = Relationship::load(tx, row.relationship)?;
         row.tell(tx, &peer, &standing)?;
         last = Some(peer.id);
-        if tx.written().1 > STEP_MAX_BYTES / 2 {
+        let (_, written_bytes) = tx.written();
+        if written_bytes > STEP_MAX_BYTES / 2 {
             break;
         }
     }
@@ -247,7 +255,9 @@ pub(super) fn has_all(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
 /// Who follows a company's offers, in numbers.
 #[derive(Clone, Debug, Default)]
 pub struct Followers {
+    /// How many follow any category.
     pub all: u64,
+    /// How many follow each category.
     pub of: BTreeMap<Category, u64>,
     /// The standing offers that some follower is known to have.
     pub received: BTreeSet<OfferId>,
@@ -268,25 +278,25 @@ impl Task for CountFollowers {
         const COUNTED_MAX: usize = 10_000;
         /// The followers whose logs are looked at. All further ones count as behind.
         const CHECKED_MAX: u64 = 500;
-        let mut found = Followers::default();
+        let mut counts = Followers::default();
         for (_, row) in tx.scan::<Following>(&Following::prefix(Shelf::Open), None, COUNTED_MAX)? {
             if row.is_ours || row.categories.is_empty() {
                 continue;
             }
 
-            found.all += 1;
-            row.categories
-                .iter()
-                .for_each(|category| *found.of.entry(*category).or_default() += 1);
-            found.sent.extend(row.has.iter().map(|(id, _)| id));
-            if found.all <= CHECKED_MAX && has_all(tx, &Relationship::load(tx, row.relationship)?)?
+            counts.all += 1;
+            for category in &row.categories {
+                *counts.of.entry(*category).or_default() += 1;
+            }
+            counts.sent.extend(row.has.iter().map(|(id, _)| id));
+            if counts.all <= CHECKED_MAX && has_all(tx, &Relationship::load(tx, row.relationship)?)?
             {
-                found.received.extend(row.has.iter().map(|(id, _)| id));
+                counts.received.extend(row.has.iter().map(|(id, _)| id));
             } else {
-                found.behind.extend(row.categories);
+                counts.behind.extend(row.categories);
             }
         }
-        Ok(found)
+        Ok(counts)
     }
 }
 
@@ -337,15 +347,16 @@ impl Case for Following {
             .collect()
     }
 
-    /// Both sides start again from what the user says. A restored user keeps only what the company
+    /// Both sides start again from the user's list. A restored user retains only what the company
     /// still lists, since they may have stopped following since the backup.
     fn resume(self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         let is_listed = |category: &Category| {
             theirs.is_some_and(|open| open.state.contains(&(*category as u16, 0)))
         };
         let mut categories = self.categories.clone();
-        categories
-            .retain(|one| self.is_ours && (peer.state == PeerState::Paired || is_listed(one)));
+        categories.retain(|category| {
+            self.is_ours && (peer.state == PeerState::Paired || is_listed(category))
+        });
         self.remove(tx)?;
         if peer.state == PeerState::Closed {
             Ok(())
@@ -366,17 +377,17 @@ impl EntryHandler for Followed {
 
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Following>> {
         let row =
-            Following::find(tx, peer.id, ONLY)?.unwrap_or_else(|| Following::new(peer.id, false));
+            Following::find(tx, peer.id, ONLY)?.unwrap_or_else(|| Following::incoming(peer.id));
         Ok(about::is_companys(tx)?.then_some(row))
     }
 
     fn apply(
-        said: &Authorized<Self>,
+        entry: &Authorized<Self>,
         mut row: Following,
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        row.categories.clone_from(&said.body().categories);
+        row.categories.clone_from(&entry.body().categories);
         // The customer's node has dropped the others itself.
         row.has
             .retain(|(_, category)| row.categories.contains(category));
@@ -387,9 +398,11 @@ impl EntryHandler for Followed {
     }
 
     fn line(&self, _: &Names<'_, '_>) -> StoreResult<LogLine> {
-        Ok(LogLine::new(
-            Self::LINES[usize::from(self.categories.is_empty())].0,
-        ))
+        Ok(LogLine::new(if self.categories.is_empty() {
+            "log-unfollowed"
+        } else {
+            "log-followed"
+        }))
     }
 }
 
@@ -399,42 +412,43 @@ impl EntryHandler for Offered {
     const LINES: Lines = &[("log-offered", &["name"]), ("log-quoted", &["name"])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
-    /// Only what the user asked for is kept.
+    /// Only what the user asked for is accepted.
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Self::Row>> {
         let category = self.offer.category;
         if let Some(id) = self.wish {
-            let has_room = |wish: &PeerWish| {
+            let accepts_quote = |wish: &PeerWish| {
                 wish.quotes.len() < QUOTES_PER_SELLER_MAX
                     && wish.quotes.iter().all(|quote| quote.id != self.id)
             };
             let wish = PeerWish::find(tx, peer.id, id)?;
             return Ok(wish
-                .filter(|wish| wish.is_ours() && wish.need.category == category && has_room(wish))
+                .filter(|wish| {
+                    wish.is_ours() && wish.need.category == category && accepts_quote(wish)
+                })
                 .map(Some));
         }
 
         let follows = Following::find(tx, peer.id, ONLY)?
             .is_some_and(|row| row.is_ours && row.categories.contains(&category));
-        Ok(
-            (follows && tx.count_up_to(&held_key(peer.id), STANDING_MAX)? < STANDING_MAX)
-                .then_some(None),
-        )
+        let is_accepted =
+            follows && tx.count_up_to(&held_key(peer.id), STANDING_MAX)? < STANDING_MAX;
+        Ok(is_accepted.then_some(None))
     }
 
     fn apply(
-        said: &Authorized<Self>,
+        entry: &Authorized<Self>,
         wish: Self::Row,
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
         match wish {
             Some(mut wish) => {
-                wish.quotes.push(said.body().clone());
+                wish.quotes.push(entry.body().clone());
                 wish.save(tx);
             }
             None => tx.put(
-                &held_key(peer.id).and(said.body().id.as_bytes()),
-                said.body(),
+                &held_key(peer.id).and(entry.body().id.as_bytes()),
+                entry.body(),
             ),
         }
 
@@ -443,10 +457,11 @@ impl EntryHandler for Offered {
     }
 
     fn line(&self, _: &Names<'_, '_>) -> StoreResult<LogLine> {
-        Ok(
-            LogLine::new(Self::LINES[usize::from(self.wish.is_some())].0)
-                .fact("name", &self.offer.name),
-        )
+        let line = match self.wish {
+            Some(_) => LogLine::new("log-quoted"),
+            None => LogLine::new("log-offered"),
+        };
+        Ok(line.fact("name", &self.offer.name))
     }
 }
 
@@ -460,22 +475,22 @@ impl EntryHandler for Withdrawn {
         if tx.has(&held_key(peer.id).and(self.offer.as_bytes()))? {
             return Ok(Some(None));
         }
-        let has_it = |wish: &PeerWish| {
+        let has_quote = |wish: &PeerWish| {
             wish.is_ours() && wish.quotes.iter().any(|quote| quote.id == self.offer)
         };
         Ok(PeerWish::open_with(tx, peer.id)?
             .into_iter()
-            .find(has_it)
+            .find(has_quote)
             .map(Some))
     }
 
     fn apply(
-        said: &Authorized<Self>,
+        entry: &Authorized<Self>,
         wish: Self::Row,
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        let id = said.body().offer;
+        let id = entry.body().offer;
         match wish {
             Some(mut wish) => {
                 wish.quotes.retain(|quote| quote.id != id);

@@ -31,16 +31,21 @@ use crate::{
 
 /// The most standing offers of one company. All of them go to a new follower in one step.
 pub const STANDING_MAX: usize = 50;
-/// The most offers and quotes that are kept.
+/// The most offers and quotes that are stored.
 const KEPT_MAX: u64 = 100_000;
+/// How long an offer is retained after its end.
 const KEPT: Duration = Duration::from_secs(7 * 86_400);
+/// How much longer it is retained if somebody chose it.
 const KEPT_IF_CHOSEN: Duration = Duration::from_secs(366 * 86_400);
 
 /// Why an offer can no longer be chosen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Ending {
+    /// Its time ran out.
     Expired,
+    /// The company withdrew it.
     Withdrawn,
+    /// A standing offer of the same name took its place.
     Replaced,
 }
 
@@ -53,6 +58,7 @@ pub enum Target {
     Box(BoxName),
 }
 
+/// The stored row of an offer or quote that we made.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct OwnOffer {
     pub(super) id: OfferId,
@@ -96,6 +102,7 @@ pub(super) struct Signed {
     pub(super) markets: Vec<MarketUrl>,
 }
 
+/// A signed post, and where it has to go.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct Outgoing {
     #[serde(with = "serde_bytes")]
@@ -105,6 +112,7 @@ pub(super) struct Outgoing {
     pub(super) places: Vec<Place>,
 }
 
+/// A board or box at one market, and whether it has the post.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct Place {
     pub(super) market: MarketUrl,
@@ -187,8 +195,8 @@ fn issued_key(at: Timestamp) -> Key {
 }
 
 impl OwnOffer {
-    /// Checks an offer and enters it in the indexes. It is kept at least as long as its wish, which
-    /// it counts for.
+    /// Validates an offer and enters it in the indexes. It is retained at least as long as its
+    /// wish, which it counts for.
     pub(super) fn new(
         tx: &mut Tx<'_>,
         mut offer: Offer,
@@ -246,6 +254,7 @@ impl OwnOffer {
         Self::enter(tx, id, offer, Audience::Everybody, Timestamp::default())
     }
 
+    /// Counts and indexes a new offer, and schedules its expiry. The caller saves it.
     fn enter(
         tx: &mut Tx<'_>,
         id: OfferId,
@@ -254,14 +263,14 @@ impl OwnOffer {
         wish_until: Timestamp,
     ) -> StoreResult<Self> {
         Shop::change(tx, |shop| shop.kept += 1)?;
-        let kept_until = offer.until.max(wish_until).after(KEPT);
+        let retained_until = offer.until.max(wish_until).after(KEPT);
         tx.put(&issued_key(offer.issued), &id);
         let own = Self {
             id,
             offer,
             audience,
             ended: None,
-            kept_until,
+            kept_until: retained_until,
             post_ids: Vec::new(),
             signed: None,
             outgoing: None,
@@ -280,29 +289,31 @@ impl OwnOffer {
 
     /// Finds an offer by the id of a signed form of it.
     pub(super) fn posted_as(tx: &Tx<'_>, id: OfferId) -> StoreResult<Option<Self>> {
-        tx.get(&Index::Posts.key().and(id.as_bytes()))?
-            .map_or(Ok(None), |id| Self::find(tx, id))
+        match tx.get(&Index::Posts.key().and(id.as_bytes()))? {
+            Some(own_id) => Self::find(tx, own_id),
+            None => Ok(None),
+        }
     }
 
-    pub(super) fn named(tx: &Tx<'_>, beginning: &str) -> StepResult<Self> {
+    /// Finds the one offer whose id has this prefix, and refuses if there is none or several.
+    pub(super) fn named(tx: &Tx<'_>, id_prefix: &str) -> StepResult<Self> {
         let missing = || Refusal::NoSuchCase {
-            id: beginning.to_owned(),
+            id: id_prefix.to_owned(),
             verb: "offers".to_owned(),
         };
         let prefix =
-            Key::table(Table::Offers).and(&OfferId::beginning(beginning).ok_or_else(missing)?);
-        let ids = tx
-            .scan_raw(&prefix, None, STEP_WRITES_MAX)?
-            .into_iter()
-            .map(|(key, _)| OfferId::from(key.last_id()));
+            Key::table(Table::Offers).and(&OfferId::beginning(id_prefix).ok_or_else(missing)?);
+        let rows = tx.scan_raw(&prefix, None, STEP_WRITES_MAX)?;
+        let mut ids: Vec<_> = rows
+            .iter()
+            .map(|(key, _)| OfferId::from(key.last_id()))
+            .collect();
+        ids.retain(|id| id.long().starts_with(id_prefix));
 
-        match &ids
-            .filter(|id| id.long().starts_with(beginning))
-            .collect::<Vec<_>>()[..]
-        {
+        match ids.as_slice() {
             [] => Err(missing().into()),
             [id] => Ok(Self::find(tx, *id)?.ok_or_else(missing)?),
-            ids => Err(Refusal::ambiguous(beginning, ids.iter().map(OfferId::long)).into()),
+            ids => Err(Refusal::ambiguous(id_prefix, ids.iter().map(OfferId::long)).into()),
         }
     }
 
@@ -319,14 +330,11 @@ impl OwnOffer {
         after: Option<&Key>,
         limit: usize,
     ) -> StoreResult<Vec<Self>> {
-        Self::each(
-            tx,
-            tx.scan::<OfferId>(prefix, after, limit)?
-                .into_iter()
-                .map(|(_, id)| id),
-        )
+        let rows = tx.scan::<OfferId>(prefix, after, limit)?;
+        Self::each(tx, rows.into_iter().map(|(_, id)| id))
     }
 
+    /// Loads up to `limit` offers that were issued before `at`, newest first.
     pub(super) fn issued_before(
         tx: &Tx<'_>,
         at: Option<Timestamp>,
@@ -335,21 +343,19 @@ impl OwnOffer {
         Self::indexed(tx, &Index::Issued.key(), at.map(issued_key).as_ref(), limit)
     }
 
+    /// Loads the standing offers that have not ended.
     pub(super) fn standing(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
-        let mut all = Self::each(tx, Shop::of(tx)?.standing)?;
-        all.retain(|own| own.ending(tx.wall()).is_none());
-        Ok(all)
+        let mut offers = Self::each(tx, Shop::of(tx)?.standing)?;
+        offers.retain(|own| own.ending(tx.wall()).is_none());
+        Ok(offers)
     }
 
+    /// Stores it, and updates the index of offers with something to post.
     pub(super) fn save(&self, tx: &mut Tx<'_>) {
         tx.put(&Self::key(self.id), self);
         let unposted = Index::Unposted.key().and(self.id.as_bytes());
-        if self
-            .outgoing
-            .iter()
-            .flat_map(|outgoing| &outgoing.places)
-            .any(|place| !place.is_posted)
-        {
+        let mut destinations = self.outgoing.iter().flat_map(|outgoing| &outgoing.places);
+        if destinations.any(|destination| !destination.is_posted) {
             tx.put(&unposted, &self.id);
         } else {
             tx.delete(&unposted);
@@ -366,6 +372,7 @@ impl OwnOffer {
         self.post_ids.push(id);
     }
 
+    /// Why it can no longer be chosen at `now`. `None` if it can.
     pub(super) fn ending(&self, now: Timestamp) -> Option<Ending> {
         self.ended
             .or((self.offer.until <= now).then_some(Ending::Expired))
@@ -375,6 +382,7 @@ impl OwnOffer {
         Index::Choosers.key().and(self.id.as_bytes())
     }
 
+    /// Loads up to `limit` of those who chose it, each with the time.
     pub(super) fn chosen_by(
         &self,
         tx: &Tx<'_>,
@@ -387,7 +395,8 @@ impl OwnOffer {
             .collect())
     }
 
-    /// Deletes it if its time has come, or else plans that. Its choosers go a few at a time.
+    /// Deletes it if its time has come, or else schedules that. Its choosers are deleted a few at a
+    /// time.
     pub(super) fn remove_in_time(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
         let is_chosen = !self.chosen_by(tx, 1)?.is_empty();
         let at = if is_chosen {
@@ -401,9 +410,9 @@ impl OwnOffer {
         }
 
         if is_chosen {
-            tx.scan_raw(&self.choosers_key(), None, 16)?
-                .iter()
-                .for_each(|(key, _)| tx.delete(key));
+            for (key, _) in tx.scan_raw(&self.choosers_key(), None, 16)? {
+                tx.delete(&key);
+            }
             self.wake_at(tx, tx.wall().after(Duration::from_secs(1)));
             return Ok(());
         }
@@ -412,17 +421,22 @@ impl OwnOffer {
 
     /// The quotes that were made to this customer.
     pub(super) fn made_to(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<Self>> {
-        let mut theirs = Vec::new();
+        let mut quotes = Vec::new();
         let mut after = None;
         loop {
             let page =
                 tx.scan::<Self>(&Key::table(Table::Offers), after.as_ref(), STEP_WRITES_MAX)?;
             let Some((last, _)) = page.last() else {
-                return Ok(theirs);
+                return Ok(quotes);
             };
             after = Some(last.clone());
-            let is_theirs = |own: &Self| matches!(own.audience, Audience::Peer { relationship, .. } if relationship == peer);
-            theirs.extend(page.into_iter().map(|(_, own)| own).filter(is_theirs));
+            for (_, own) in page {
+                if let Audience::Peer { relationship, .. } = own.audience
+                    && relationship == peer
+                {
+                    quotes.push(own);
+                }
+            }
         }
     }
 
@@ -433,9 +447,9 @@ impl OwnOffer {
     }
 
     fn remove(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
-        self.post_ids
-            .iter()
-            .for_each(|id| tx.delete(&Index::Posts.key().and(id.as_bytes())));
+        for id in &self.post_ids {
+            tx.delete(&Index::Posts.key().and(id.as_bytes()));
+        }
         if let Audience::Stranger { wish } = self.audience {
             tx.delete(
                 &Index::Quotes

@@ -1,5 +1,5 @@
-//! A wish at a connected company, with its quotes. Both sides keep this row, and delete it when the
-//! wish ends.
+//! A wish at a connected company, with its quotes. Both sides store this row, and delete it when
+//! the wish ends.
 
 use std::time::Duration;
 
@@ -37,12 +37,12 @@ use crate::{
 
 /// The most wishes that a person has open at one company.
 const OPEN_MAX: usize = 16;
-/// A company keeps the row a little past the last day, since its clock may be ahead. So it admits
-/// more rows, too.
+/// A company retains the row a little past the last day, since its clock may be ahead.
 const GRACE: Duration = Duration::from_secs(86_400);
+/// The most rows that a company admits. It is more than [`OPEN_MAX`] because of [`GRACE`].
 const KEPT_MAX: usize = 3 * OPEN_MAX;
 
-/// One side's row.
+/// A wish at one connected company, as either side stores it.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct PeerWish {
     pub(crate) relationship: RelationshipId,
@@ -127,7 +127,7 @@ impl PeerWish {
         Ok(id)
     }
 
-    /// Those of these wishes that are still open.
+    /// Loads those of these wishes that are still open.
     pub(crate) fn copies(
         tx: &Tx<'_>,
         ids: &[(RelationshipId, IntentId)],
@@ -148,7 +148,7 @@ impl PeerWish {
             .any(|wish| wish.entry == Some(entry)))
     }
 
-    /// Ends our wish, and tells the company.
+    /// Ends our wish, and notifies the company.
     pub(crate) fn end(self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
         if peer.may_be_told() {
             unless_too_old(log::append(tx, peer, &WishEnded { wish: self.id }, None))?;
@@ -156,7 +156,7 @@ impl PeerWish {
         Ok(self.remove(tx)?)
     }
 
-    /// Deletes the row. What the wish told no longer leaves, and a company shreds it.
+    /// Deletes the row. The wish's payload is no longer sent, and a company shreds it.
     pub(super) fn remove(self, tx: &mut Tx<'_>) -> StoreResult<()> {
         self.drop_payload(tx);
         let key = Self::prefix(Shelf::Open)
@@ -164,8 +164,8 @@ impl PeerWish {
             .and(self.id.as_bytes());
         tx.delete(&key);
         tx.delete(&Self::prefix(Shelf::Ids).and(self.shown.as_bytes()));
-        let told_nothing = self.need.tells.is_empty() && self.need.says.is_empty();
-        if self.is_ours() || told_nothing {
+        let has_no_payload = self.need.tells.is_empty() && self.need.says.is_empty();
+        if self.is_ours() || has_no_payload {
             Ok(())
         } else {
             Job::reseal(tx, key.bucket())
@@ -243,10 +243,10 @@ impl Case for PeerWish {
         }
 
         if !self.is_ours() {
-            return self
-                .quotes
-                .iter()
-                .try_for_each(|quote| log::append(tx, peer, quote, None).map(drop));
+            for quote in &self.quotes {
+                log::append(tx, peer, quote, None)?;
+            }
+            return Ok(());
         }
 
         self.drop_payload(tx);
@@ -256,15 +256,10 @@ impl Case for PeerWish {
     }
 
     fn agrees_with(&self, theirs: &Self) -> bool {
-        let parts = |wish: &Self| {
-            (
-                wish.need.category,
-                wish.need.last_day,
-                wish.terms.clone(),
-                wish.quotes.clone(),
-            )
-        };
-        parts(self) == parts(theirs)
+        self.need.category == theirs.need.category
+            && self.need.last_day == theirs.need.last_day
+            && self.terms == theirs.terms
+            && self.quotes == theirs.quotes
     }
 }
 
@@ -280,7 +275,7 @@ impl EntryHandler for Wished {
     }
 
     fn apply(
-        said: &Authorized<Self>,
+        entry: &Authorized<Self>,
         (): (),
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
@@ -291,13 +286,13 @@ impl EntryHandler for Wished {
             area,
             last_day,
             terms,
-        } = said.body().clone();
+        } = entry.body().clone();
 
         // It has no payload if it ended before it left.
-        let told = said
-            .payload()
-            .map_or_else(|| Ok(Told::default()), Told::decode);
-        let Told { tells, says } = told.map_err(|_| Misbehaviour::Malformed)?;
+        let Told { tells, says } = match entry.payload() {
+            Some(payload) => Told::decode(payload).map_err(|_| Misbehaviour::Malformed)?,
+            None => Told::default(),
+        };
         let need = Need {
             category,
             area,

@@ -24,7 +24,7 @@ use crate::{
     },
 };
 
-/// One such thing.
+/// One item of personal data that is not a record.
 #[derive(Debug)]
 pub(crate) enum Personal {
     Wish(Box<PeerWish>),
@@ -43,29 +43,28 @@ pub(crate) enum Personal {
 pub(crate) struct Quote(OwnOffer);
 
 impl Personal {
-    /// All that we hold of this person.
+    /// Loads all that we hold of this person.
     pub(crate) fn of(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Self>> {
-        let wishes = PeerWish::open_with(tx, peer.id)?
-            .into_iter()
-            .filter(|wish| !wish.is_ours());
-        let following = Following::open_with(tx, peer.id)?.into_iter();
-        let following = following.filter(|row| !row.is_ours() && !row.categories.is_empty());
-        let mut all = Vec::from_iter(
-            wishes
-                .map(|wish| Self::Wish(wish.into()))
-                .chain(following.map(Self::Following)),
-        );
-        all.extend(
-            OwnOffer::made_to(tx, peer.id)?
-                .into_iter()
-                .map(|own| Self::Quote(Quote(own).into())),
-        );
+        let mut items = Vec::new();
+        for wish in PeerWish::open_with(tx, peer.id)? {
+            if !wish.is_ours() {
+                items.push(Self::Wish(wish.into()));
+            }
+        }
+        for following in Following::open_with(tx, peer.id)? {
+            if !following.is_ours() && !following.categories.is_empty() {
+                items.push(Self::Following(following));
+            }
+        }
+        for own in OwnOffer::made_to(tx, peer.id)? {
+            items.push(Self::Quote(Quote(own).into()));
+        }
 
         for row in tx.keys(&Index::Choosers.key())? {
             if row.last_id() == *peer.id.as_bytes()
                 && let Some(at) = tx.get(&row)?
             {
-                all.push(Self::Choice {
+                items.push(Self::Choice {
                     offer: row.sixteen(1).into(),
                     row,
                     at,
@@ -73,12 +72,12 @@ impl Personal {
             }
         }
 
-        all.extend(
+        items.extend(
             threads::Stored::all(tx, peer)?
                 .into_iter()
                 .map(Self::Message),
         );
-        Ok(all)
+        Ok(items)
     }
 
     /// Its kind and id as a record of an answer.
@@ -92,40 +91,40 @@ impl Personal {
         }
     }
 
+    /// Its fields as a record of an answer.
     pub(crate) fn fields(&self) -> Vec<(FieldName, Value)> {
-        let list = |texts: &mut dyn Iterator<Item = String>| {
-            Value::List(texts.map(Scalar::Text).collect())
-        };
         let fields = match self {
             Self::Message(stored) => stored.fields(),
-            Self::Quote(quote) => vec![
-                ("name", Value::text(&quote.0.offer.name)),
-                ("category", Value::text(quote.0.offer.category.as_str())),
-                ("made_at", Value::from(quote.0.offer.issued)),
-                ("open_until", Value::from(quote.0.offer.until)),
-            ],
-            Self::Wish(wish) => vec![
-                ("category", Value::text(wish.need.category.as_str())),
-                ("area", Value::text(wish.need.area.to_string())),
-                ("description", Value::text(&wish.need.says)),
-                (
-                    "answers",
-                    list(
-                        &mut wish
-                            .need
-                            .tells
-                            .iter()
-                            .map(|(answer, value)| format!("{}: {value}", answer.path())),
-                    ),
-                ),
-                ("received_at", Value::from(wish.at)),
-                ("open_until", Value::from(wish.need.until())),
-            ],
+            Self::Quote(quote) => {
+                let Quote(OwnOffer { offer, .. }) = quote.as_ref();
+                vec![
+                    ("name", Value::text(&offer.name)),
+                    ("category", Value::text(offer.category.as_str())),
+                    ("made_at", Value::from(offer.issued)),
+                    ("open_until", Value::from(offer.until)),
+                ]
+            }
+            Self::Wish(wish) => {
+                let answers = wish
+                    .need
+                    .tells
+                    .iter()
+                    .map(|(answer, value)| format!("{}: {value}", answer.path()));
+                vec![
+                    ("category", Value::text(wish.need.category.as_str())),
+                    ("area", Value::text(wish.need.area.to_string())),
+                    ("description", Value::text(&wish.need.says)),
+                    ("answers", text_list(answers)),
+                    ("received_at", Value::from(wish.at)),
+                    ("open_until", Value::from(wish.need.until())),
+                ]
+            }
             Self::Following(row) => {
-                vec![(
-                    "categories",
-                    list(&mut row.categories.iter().map(|one| one.as_str().to_owned())),
-                )]
+                let categories = row
+                    .categories
+                    .iter()
+                    .map(|category| category.as_str().to_owned());
+                vec![("categories", text_list(categories))]
             }
             Self::Choice { offer, at, .. } => {
                 vec![
@@ -141,6 +140,7 @@ impl Personal {
             .collect()
     }
 
+    /// Deletes it from the store.
     pub(crate) fn erase(self, tx: &mut Tx<'_>) -> StoreResult<()> {
         match self {
             Self::Message(stored) => stored.erase(tx),
@@ -155,20 +155,25 @@ impl Personal {
     }
 }
 
-/// Ends our quote requests and our following at a company that says that it has erased them.
+fn text_list(texts: impl Iterator<Item = String>) -> Value {
+    Value::List(texts.map(Scalar::Text).collect())
+}
+
+/// Ends our quote requests and our following at a company that reports having erased them.
+/// `is_erased` says whether it erased a kind.
 pub(crate) fn ended_by_erasure(
     tx: &mut Tx<'_>,
     peer: &Relationship,
-    erased: impl Fn(&str) -> bool,
+    is_erased: impl Fn(&str) -> bool,
 ) -> StepResult<()> {
     let wishes = PeerWish::open_with(tx, peer.id)?;
-    if erased("quote_request") {
+    if is_erased("quote_request") {
         for wish in wishes {
             wish.end(tx, peer)?;
         }
     }
 
-    if erased("followed_offers") && peer.may_be_told() {
+    if is_erased("followed_offers") && peer.may_be_told() {
         Following::set(tx, peer, Vec::new())
     } else {
         Ok(())

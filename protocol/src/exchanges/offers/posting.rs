@@ -38,10 +38,10 @@ const OFFERS_AT_ONCE: usize = 100;
 /// Of a company's shards only the first sells there, so that an offer is posted once and its
 /// choices have one reader.
 fn selling(tx: &Tx<'_>) -> StoreResult<Vec<Market>> {
-    let mut ours = markets::ours(tx)?;
+    let mut own_markets = markets::ours(tx)?;
     let is_seller = shared::shard(tx)?.is_none_or(|shard| shard == SELLING_SHARD);
-    ours.retain(|market| is_seller && !market.sells.is_empty());
-    Ok(ours)
+    own_markets.retain(|market| is_seller && !market.sells.is_empty());
+    Ok(own_markets)
 }
 
 /// Signs with our domain's key, if we have one.
@@ -69,13 +69,13 @@ pub(super) fn sign(
         return Ok(None);
     }
 
-    let mut fresh = || StoredKey::keep(&SecretKey::random(tx.rng));
-    let fresh = (fresh(), fresh());
+    let mut random_key = || StoredKey::keep(&SecretKey::random(tx.rng));
+    let new_secrets = (random_key(), random_key());
     let inbox = Shop::change(tx, |shop| {
-        let (receiver, seed) = shop.secrets.get_or_insert(fresh);
-        let address = |one: Market| BoxAddress {
-            name: BoxSecret::at(&seed.key(), &one.url).name(),
-            market: one.url,
+        let (receiver, seed) = shop.secrets.get_or_insert(new_secrets);
+        let address = |market: Market| BoxAddress {
+            name: BoxSecret::at(&seed.key(), &market.url).name(),
+            market: market.url,
         };
         let receiver = XWingSecret::from_bytes(receiver.bytes()).public().to_vec();
         Inbox {
@@ -93,6 +93,7 @@ pub(super) fn sign(
     }))
 }
 
+/// The countries of an offer's areas, sorted and without duplicates.
 fn countries(offer: &Offer) -> Vec<Area> {
     let mut countries: Vec<Area> = offer.areas.iter().map(Area::country).collect();
     countries.sort();
@@ -100,19 +101,19 @@ fn countries(offer: &Offer) -> Vec<Area> {
     countries
 }
 
+/// The offer's board in each of these countries, at each of these markets.
 fn places(markets: &[MarketUrl], offer: &Offer, countries: &[Area]) -> Vec<Place> {
-    let mut places = Vec::new();
+    let mut destinations = Vec::new();
     for market in markets {
-        let targets = countries
-            .iter()
-            .map(|country| Target::Board(offer.category, country.clone()));
-        places.extend(targets.map(|to| Place {
-            market: market.clone(),
-            to,
-            is_posted: false,
-        }));
+        for country in countries {
+            destinations.push(Place {
+                market: market.clone(),
+                to: Target::Board(offer.category, country.clone()),
+                is_posted: false,
+            });
+        }
     }
-    places
+    destinations
 }
 
 /// Signs a standing offer for our present domain and markets. Each signed form is issued later than
@@ -126,19 +127,18 @@ pub(super) fn sign_standing(tx: &mut Tx<'_>, own: &mut OwnOffer) -> StoreResult<
     sign_as_issued(tx, own, issued)
 }
 
+/// Replaces a standing offer's signed form by one that is issued at `issued`. It has none
+/// afterwards if we cannot sign.
 pub(super) fn sign_as_issued(
     tx: &mut Tx<'_>,
     own: &mut OwnOffer,
     issued: Timestamp,
 ) -> StoreResult<()> {
-    let signed = sign(
-        tx,
-        Offer {
-            issued,
-            ..own.offer.clone()
-        },
-        None,
-    )?;
+    let offer = Offer {
+        issued,
+        ..own.offer.clone()
+    };
+    let signed = sign(tx, offer, None)?;
     own.signed = None;
     own.outgoing = None;
     let Some(signed) = signed else { return Ok(()) };
@@ -147,13 +147,13 @@ pub(super) fn sign_as_issued(
         .inbox
         .boxes
         .iter()
-        .map(|one| one.market.clone())
+        .map(|address| address.market.clone())
         .collect();
     let by = Claim {
         domain: signed.seller.domain.clone(),
         key: signed.seller.key,
     };
-    let places = places(&markets, &own.offer, &countries(&own.offer));
+    let destinations = places(&markets, &own.offer, &countries(&own.offer));
     own.note_post(tx, signed.id());
     own.signed = Some(Signed {
         issued,
@@ -163,7 +163,7 @@ pub(super) fn sign_as_issued(
     own.outgoing = Some(Outgoing {
         post: Post::Offer(Box::new(signed)).encode(),
         until: own.offer.until,
-        places,
+        places: destinations,
     });
     Ok(())
 }
@@ -191,13 +191,13 @@ pub(super) fn withdraw(
         until,
         ..
     } = own.offer.clone();
-    let next = next.filter(|next| {
+    let successor = next.filter(|next| {
         next.signed.is_some() && next.offer.category == category && next.offer.until >= until
     });
-    let replaced = next.map_or_else(Vec::new, |next| countries(&next.offer));
+    let replaced = successor.map_or_else(Vec::new, |successor| countries(&successor.offer));
     let countries: Vec<Area> = countries(&own.offer)
         .into_iter()
-        .filter(|one| !replaced.contains(one))
+        .filter(|country| !replaced.contains(country))
         .collect();
     let seller = seller(
         tx,
@@ -205,31 +205,37 @@ pub(super) fn withdraw(
         &(&name, category, &countries, at, until),
     )?;
 
-    own.outgoing = match seller {
-        Some(seller) if !countries.is_empty() => Some(Outgoing {
-            places: places(&markets, &own.offer, &countries),
-            post: Post::Withdrawal(Withdrawal {
-                name,
-                category,
-                countries,
-                at,
-                until,
-                seller,
-            })
-            .encode(),
+    if let Some(seller) = seller
+        && !countries.is_empty()
+    {
+        let destinations = places(&markets, &own.offer, &countries);
+        let withdrawal = Withdrawal {
+            name,
+            category,
+            countries,
+            at,
             until,
-        }),
-        _ => None,
-    };
+            seller,
+        };
+        own.outgoing = Some(Outgoing {
+            post: Post::Withdrawal(withdrawal).encode(),
+            until,
+            places: destinations,
+        });
+    }
     Ok(())
 }
 
 /// An offer, a quote or a withdrawal that a market does not have yet.
 #[derive(Clone, Debug)]
 pub struct Posting {
+    /// The offer that it is about.
     pub offer: OfferId,
+    /// The market that gets it.
     pub market: MarketAccess,
+    /// The board or box there.
     pub to: Target,
+    /// The encoded post.
     pub post: Vec<u8>,
 }
 
@@ -242,33 +248,39 @@ impl Task for Postings {
     type Output = (Vec<Posting>, Option<OfferId>);
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let claim = Ours::Show.run(tx)?;
-        let ours = markets::ours(tx)?;
-        let urls: Vec<MarketUrl> = selling(tx)?.into_iter().map(|market| market.url).collect();
-        let wanted = match &claim {
-            Some(claim) if !urls.is_empty() => Some((claim, &urls)),
-            _ => None,
-        };
-        for mut own in OwnOffer::standing(tx)? {
-            if own
-                .signed
-                .as_ref()
-                .map(|signed| (&signed.by, &signed.markets))
-                != wanted
-            {
-                sign_standing(tx, &mut own)?;
-                own.save(tx);
-            }
-        }
+        sign_outdated_standing(tx)?;
 
+        let own_markets = markets::ours(tx)?;
         let after = self.0.map(|id| Index::Unposted.key().and(id.as_bytes()));
         let page = OwnOffer::indexed(tx, &Index::Unposted.key(), after.as_ref(), OFFERS_AT_ONCE)?;
         let postings = page
             .iter()
-            .flat_map(|own| postings(tx, own, &ours))
+            .flat_map(|own| postings(tx, own, &own_markets))
             .collect();
         Ok((postings, page.get(OFFERS_AT_ONCE - 1).map(|last| last.id)))
     }
+}
+
+/// Signs the standing offers again whose signed form is not for our present domain and markets.
+fn sign_outdated_standing(tx: &mut Tx<'_>) -> StepResult<()> {
+    let claim = Ours::Show.run(tx)?;
+    let urls: Vec<MarketUrl> = selling(tx)?.into_iter().map(|market| market.url).collect();
+    let expected = match &claim {
+        Some(claim) if !urls.is_empty() => Some((claim, &urls)),
+        _ => None,
+    };
+
+    for mut own in OwnOffer::standing(tx)? {
+        let actual = own
+            .signed
+            .as_ref()
+            .map(|signed| (&signed.by, &signed.markets));
+        if actual != expected {
+            sign_standing(tx, &mut own)?;
+            own.save(tx);
+        }
+    }
+    Ok(())
 }
 
 /// Lists what is to be posted for one offer.
@@ -279,14 +291,15 @@ impl Task for PostingsOf {
     type Output = Vec<Posting>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<Posting>> {
-        let ours = markets::ours(tx)?;
+        let own_markets = markets::ours(tx)?;
         Ok(OwnOffer::find(tx, self.0)?
-            .map(|own| postings(tx, &own, &ours))
+            .map(|own| postings(tx, &own, &own_markets))
             .unwrap_or_default())
     }
 }
 
-fn postings(tx: &Tx<'_>, own: &OwnOffer, ours: &[Market]) -> Vec<Posting> {
+/// What is still to be posted for one offer.
+fn postings(tx: &Tx<'_>, own: &OwnOffer, own_markets: &[Market]) -> Vec<Posting> {
     let Some(outgoing) = own
         .outgoing
         .as_ref()
@@ -295,30 +308,30 @@ fn postings(tx: &Tx<'_>, own: &OwnOffer, ours: &[Market]) -> Vec<Posting> {
         return Vec::new();
     };
 
-    // A quote goes to the markets that its wish names. A board of a market that was removed gets
-    // nothing more.
-    let may = |place: &&Place| {
-        matches!(place.to, Target::Box(_)) || ours.iter().any(|one| one.url == place.market)
-    };
-    let posting = |place: &Place| Posting {
-        offer: own.id,
-        market: markets::access(ours, &place.market),
-        to: place.to.clone(),
-        post: outgoing.post.clone(),
-    };
-
-    outgoing
-        .places
-        .iter()
-        .filter(|place| !place.is_posted)
-        .filter(may)
-        .map(posting)
-        .collect()
+    let mut postings = Vec::new();
+    for destination in &outgoing.places {
+        // A quote goes to the markets that its wish names. A board of a market that was removed
+        // gets nothing more.
+        let is_quote = matches!(destination.to, Target::Box(_));
+        let is_own_market = own_markets
+            .iter()
+            .any(|market| market.url == destination.market);
+        if !destination.is_posted && (is_quote || is_own_market) {
+            postings.push(Posting {
+                offer: own.id,
+                market: markets::access(own_markets, &destination.market),
+                to: destination.to.clone(),
+                post: outgoing.post.clone(),
+            });
+        }
+    }
+    postings
 }
 
 /// What a market answered to a posting. A report that comes too late changes nothing.
 #[derive(Debug)]
 pub enum Posted {
+    /// The market has stored it.
     Stored(Posting),
     /// It will never take it, for example since the wish has ended. It is not tried there again.
     Refused(Posting),
@@ -332,17 +345,26 @@ impl Task for Posted {
         let Some(mut own) = OwnOffer::find(tx, posting.offer)? else {
             return Ok(());
         };
-        let Some(outgoing) = own.outgoing.as_mut().filter(|one| one.post == posting.post) else {
+        let Some(outgoing) = own
+            .outgoing
+            .as_mut()
+            .filter(|outgoing| outgoing.post == posting.post)
+        else {
             return Ok(());
         };
 
-        let is_there = |place: &Place| place.market == posting.market.url && place.to == posting.to;
+        let is_target = |destination: &Place| {
+            destination.market == posting.market.url && destination.to == posting.to
+        };
         match self {
-            Self::Stored(_) => outgoing
+            Self::Stored(_) => {
+                for destination in &mut outgoing.places {
+                    destination.is_posted |= is_target(destination);
+                }
+            }
+            Self::Refused(_) => outgoing
                 .places
-                .iter_mut()
-                .for_each(|place| place.is_posted |= is_there(place)),
-            Self::Refused(_) => outgoing.places.retain(|place| !is_there(place)),
+                .retain(|destination| !is_target(destination)),
         }
 
         own.save(tx);
@@ -359,18 +381,20 @@ impl Task for PostAgain {
     type Output = ();
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        for mut own in OwnOffer::standing(tx)?
-            .into_iter()
-            .chain(OwnOffer::issued_before(tx, None, OFFERS_AT_ONCE)?)
-        {
+        let mut offers = OwnOffer::standing(tx)?;
+        offers.extend(OwnOffer::issued_before(tx, None, OFFERS_AT_ONCE)?);
+
+        for mut own in offers {
             let mut is_changed = false;
-            for place in own
+            for destination in own
                 .outgoing
                 .iter_mut()
-                .flat_map(|one| &mut one.places)
-                .filter(|one| one.market == self.0)
+                .flat_map(|outgoing| &mut outgoing.places)
             {
-                is_changed |= std::mem::take(&mut place.is_posted);
+                if destination.market == self.0 && destination.is_posted {
+                    destination.is_posted = false;
+                    is_changed = true;
+                }
             }
 
             if is_changed {

@@ -3,7 +3,7 @@
 use super::{
     Offered, OwnView, PeerWish,
     own::{Audience, Index, Outgoing, OwnOffer, Place, Target},
-    posting, view,
+    posting, to_views, view,
 };
 use crate::{
     model::{
@@ -25,6 +25,7 @@ use crate::{
     },
     step::{
         command::{Listing, Page},
+        table::Key,
         task::Task,
         tx::{StepError, StepResult, Tx},
     },
@@ -38,19 +39,25 @@ use crate::{
 /// A customer's open wish.
 #[derive(Clone, Debug)]
 pub struct PeerWishView {
+    /// The id that people see.
     pub id: IntentId,
+    /// The customer's petname.
     pub peer: String,
+    /// The relationship with the customer.
     pub person: RelationshipId,
+    /// When it arrived.
     pub arrived: Timestamp,
+    /// What the customer wants.
     pub need: Need,
     /// The terms under which the customer would lend.
     pub terms: Vec<Clause>,
-    /// Their code if they are a ready set, such as `SD-BASE-DP` or `built-in`.
+    /// Their code if they are a predefined set, such as `SD-BASE-DP` or `built-in`.
     pub terms_code: Option<String>,
     /// Whether they need no signature, or the company signs them by itself.
     pub accepts_terms: bool,
     /// Our quotes that the customer can choose.
     pub quotes: Vec<OfferId>,
+    /// How many more quotes we may make.
     pub quotes_left: usize,
 }
 
@@ -86,23 +93,12 @@ impl Task for PeerWishes {
     type Output = Listing<PeerWishView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
+        let Self(page) = self;
         let prefix = PeerWish::prefix(Shelf::Open);
-        let after = self
-            .0
-            .after
-            .as_ref()
-            .and_then(|cursor| cursor.split_once('.'))
-            .and_then(|(peer, wish)| {
-                Some(
-                    prefix
-                        .clone()
-                        .and(RelationshipId::whole(peer)?.as_bytes())
-                        .and(IntentId::whole(wish)?.as_bytes()),
-                )
-            });
-        let rows = tx.scan::<PeerWish>(&prefix, after.as_ref(), self.0.limit.saturating_add(1))?;
-        let cursor = |wish: &PeerWish| format!("{}.{}", wish.relationship, wish.key().1);
-        let Listing { items, next } = self.0.cut(rows.into_iter().map(|(_, wish)| wish), cursor);
+        let after = page.after.as_deref().and_then(parse_cursor);
+        let rows = tx.scan::<PeerWish>(&prefix, after.as_ref(), page.limit.saturating_add(1))?;
+
+        let Listing { items, next } = page.cut(rows.into_iter().map(|(_, wish)| wish), cursor_of);
         let views = items
             .into_iter()
             .filter(|wish| is_open(tx, wish))
@@ -114,6 +110,23 @@ impl Task for PeerWishes {
     }
 }
 
+fn cursor_of(wish: &PeerWish) -> String {
+    let (peer, id) = wish.key();
+    format!("{peer}.{id}")
+}
+
+/// The key of the wish that a cursor names.
+fn parse_cursor(cursor: &str) -> Option<Key> {
+    let (peer, wish) = cursor.split_once('.')?;
+    let peer = RelationshipId::whole(peer)?;
+    let wish = IntentId::whole(wish)?;
+    Some(
+        PeerWish::prefix(Shelf::Open)
+            .and(peer.as_bytes())
+            .and(wish.as_bytes()),
+    )
+}
+
 /// Shows the customer's open wish whose id begins like this.
 #[derive(Debug)]
 pub struct ShowPeerWish(pub String);
@@ -122,10 +135,8 @@ impl Task for ShowPeerWish {
     type Output = PeerWishView;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<PeerWishView> {
-        wish_view(
-            tx,
-            PeerWish::named_among(tx, &self.0, |wish| is_open(tx, wish))?,
-        )
+        let wish = PeerWish::named_among(tx, &self.0, |wish| is_open(tx, wish))?;
+        wish_view(tx, wish)
     }
 }
 
@@ -139,7 +150,9 @@ fn too_many() -> StepError {
 /// Answers a customer's wish. The offer gets the wish's category.
 #[derive(Debug)]
 pub struct QuotePeer {
+    /// A prefix of the wish's id.
     pub wish: String,
+    /// What is offered.
     pub offer: Offer,
     /// Promises to sign the customer's terms if they choose it, even if the company does not accept
     /// them from everybody.
@@ -157,7 +170,7 @@ impl Task for QuotePeer {
         }
 
         let takes_wish_terms = self.takes_terms || wish_view(tx, wish.clone())?.accepts_terms;
-        let id = wish.key().1;
+        let (_, id) = wish.key();
         let terms = takes_wish_terms.then(|| wish.terms.clone());
         let audience = Audience::Peer {
             relationship: peer.id,
@@ -166,15 +179,11 @@ impl Task for QuotePeer {
             terms,
         };
 
-        let own = OwnOffer::new(
-            tx,
-            Offer {
-                category: wish.need.category,
-                ..self.offer
-            },
-            audience,
-            wish.need.until(),
-        )?;
+        let offer = Offer {
+            category: wish.need.category,
+            ..self.offer
+        };
+        let own = OwnOffer::new(tx, offer, audience, wish.need.until())?;
 
         let quote = Offered {
             id: own.id,
@@ -191,11 +200,13 @@ impl Task for QuotePeer {
     }
 }
 
-/// Answers a board's wish with a sealed quote, which [`super::Postings`] then hands out. The offer
+/// Answers a board's wish with a sealed quote, which [`super::Postings`] then lists. The offer
 /// gets the wish's category.
 #[derive(Debug)]
 pub struct QuoteBoard {
+    /// The wish, as its board shows it.
     pub wish: Wish,
+    /// What is offered.
     pub offer: Offer,
 }
 
@@ -206,15 +217,15 @@ impl Task for QuoteBoard {
         let Self { wish, offer } = self;
         let id = wish.id();
         let hash = wish.hash();
-        let quotes = Index::Quotes.key().and(wish.id().as_bytes());
-        let over = || Refusal::CaseIsOver {
+        let quotes_prefix = Index::Quotes.key().and(wish.id().as_bytes());
+        let wish_is_over = || Refusal::CaseIsOver {
             id: id.to_string(),
             verb: "intents".to_owned(),
         };
         if wish.need.until() <= tx.wall() {
-            return Err(over().into());
+            return Err(wish_is_over().into());
         }
-        if tx.count_up_to(&quotes, QUOTES_PER_SELLER_MAX)? == QUOTES_PER_SELLER_MAX {
+        if tx.count_up_to(&quotes_prefix, QUOTES_PER_SELLER_MAX)? == QUOTES_PER_SELLER_MAX {
             return Err(too_many());
         }
 
@@ -228,15 +239,17 @@ impl Task for QuoteBoard {
             ..offer
         };
         let mut own = OwnOffer::new(tx, offer, Audience::Stranger { wish: id }, until)?;
+
         Ours::Show.run(tx)?.ok_or(Refusal::NoDomain {})?;
         let signed =
             posting::sign(tx, own.offer.clone(), Some(hash))?.ok_or(Refusal::NoMarketToUse {})?;
-        let envelope = Quote::seal(&signed, &wish, tx.rng).ok_or_else(over)?;
+        let envelope = Quote::seal(&signed, &wish, tx.rng).ok_or_else(wish_is_over)?;
         let seller = posting::seller(tx, Quote::SIGNED_AS, &(&hash, &envelope))?
             .ok_or(Refusal::NoDomain {})?;
-        let place = |one: BoxAddress| Place {
-            market: one.market,
-            to: Target::Box(one.name),
+
+        let destination = |address: BoxAddress| Place {
+            market: address.market,
+            to: Target::Box(address.name),
             is_posted: false,
         };
 
@@ -250,11 +263,12 @@ impl Task for QuoteBoard {
         own.outgoing = Some(Outgoing {
             post,
             until,
-            places: wish.inbox.boxes.into_iter().map(place).collect(),
+            places: wish.inbox.boxes.into_iter().map(destination).collect(),
         });
+
         own.note_post(tx, signed.id());
         own.wake_at(tx, until);
-        tx.put(&quotes.and(own.id.as_bytes()), &own.id);
+        tx.put(&quotes_prefix.and(own.id.as_bytes()), &own.id);
         own.save(tx);
         Ok(view(tx, own)?)
     }
@@ -269,17 +283,12 @@ impl Task for QuotesFor {
     type Output = Vec<Vec<OwnView>>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let quotes = |wish: &IntentId| {
-            let all = OwnOffer::indexed(
-                tx,
-                &Index::Quotes.key().and(wish.as_bytes()),
-                None,
-                QUOTES_PER_SELLER_MAX,
-            )?;
-            all.into_iter()
-                .map(|own| view(tx, own))
-                .collect::<Result<Vec<_>, _>>()
-        };
-        Ok(self.0.iter().map(quotes).collect::<Result<_, _>>()?)
+        let mut views = Vec::new();
+        for wish in &self.0 {
+            let prefix = Index::Quotes.key().and(wish.as_bytes());
+            let quotes = OwnOffer::indexed(tx, &prefix, None, QUOTES_PER_SELLER_MAX)?;
+            views.push(to_views(tx, quotes)?);
+        }
+        Ok(views)
     }
 }

@@ -1,7 +1,7 @@
-//! The list of standing offers, which all shards of a company have alike.
+//! The list of standing offers, which is the same on all shards of a company.
 //!
 //! A shared item is named after its offer's name, so of two shards that publish one name at once
-//! only one succeeds. Each shard tells its own followers, and keeps its own choosers.
+//! only one succeeds. Each shard updates its own followers, and stores its own choosers.
 
 use serde::{Deserialize, Serialize};
 
@@ -21,6 +21,7 @@ use crate::{
     wire::offer::Offer,
 };
 
+/// A standing offer as shards share it.
 #[derive(Serialize, Deserialize)]
 struct Definition {
     id: OfferId,
@@ -29,18 +30,17 @@ struct Definition {
 
 impl Coded for Definition {}
 
+/// All shards of a company have the same standing offers.
 pub(crate) const SHARED: Sort = Sort {
     word: "offer",
     rank: 70,
     ids: |tx| Ok(OwnOffer::standing(tx)?.iter().map(item).collect()),
     read: |tx, name| {
-        Ok(of_item(tx, name)?.map(|own| {
-            Definition {
-                id: own.id,
-                offer: own.offer,
-            }
-            .encode()
-        }))
+        let shared = of_item(tx, name)?.map(|own| Definition {
+            id: own.id,
+            offer: own.offer,
+        });
+        Ok(shared.map(|shared| shared.encode()))
     },
     adopt,
 };
@@ -55,15 +55,16 @@ fn of_item(tx: &Tx<'_>, name: &str) -> StoreResult<Option<OwnOffer>> {
         .find(|own| item(own) == name))
 }
 
+/// Applies another shard's version of a standing offer. `None` means that it was withdrawn.
 fn adopt(tx: &mut Tx<'_>, name: &str, bytes: Option<&[u8]>) -> StepResult<()> {
-    let theirs = bytes
+    let remote = bytes
         .map(shared::decode::<Definition>)
         .transpose()?
-        .filter(|one| tx.wall() < one.offer.until);
-    match (theirs, of_item(tx, name)?) {
+        .filter(|shared| tx.wall() < shared.offer.until);
+    match (remote, of_item(tx, name)?) {
         (None, None) => {}
-        (None, Some(ours)) => take_down(tx, ours, Ending::Withdrawn, None).map(drop)?,
-        (Some(theirs), Some(ours)) if theirs.id == ours.id => {}
+        (None, Some(local)) => take_down(tx, local, Ending::Withdrawn, None).map(drop)?,
+        (Some(remote), Some(local)) if remote.id == local.id => {}
         (Some(Definition { id, offer }), former) => {
             let mut own = OwnOffer::adopted(tx, id, offer)?;
             // On a board the later post counts, and the other shard's clock may be behind ours.
@@ -85,14 +86,15 @@ pub(super) fn put_up(tx: &mut Tx<'_>, own: &OwnOffer, former: Option<OwnOffer>) 
     Ok(())
 }
 
-/// Ends a standing offer, and tells the boards and followers that have it.
+/// Ends a standing offer, and notifies the boards and followers that have it. `next` is the offer
+/// that replaces it.
 pub(super) fn take_down(
     tx: &mut Tx<'_>,
     mut own: OwnOffer,
-    why: Ending,
+    ending: Ending,
     next: Option<&OwnOffer>,
 ) -> StoreResult<OwnOffer> {
-    own.ended = Some(why);
+    own.ended = Some(ending);
     Shop::change(tx, |shop| shop.standing.retain(|id| *id != own.id))?;
     posting::withdraw(tx, &mut own, next)?;
     changed(tx, &own);

@@ -25,10 +25,12 @@ pub const COMPANY_LOG: &str = "company_log";
 /// One value, under the company's path for it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Item {
+    /// The company's path of the field.
     pub path: FieldPath,
     /// The record's pseudonym under a `*`, so that a record that was given before is not
     /// duplicated.
     pub pseudonym: Option<Pseudonym>,
+    /// The field's value.
     pub value: Value,
 }
 
@@ -41,8 +43,11 @@ impl Coded for Contents {}
 /// What a sealed part is bound to.
 #[derive(Clone, Copy, Debug)]
 pub struct Place<'a> {
+    /// The relationship's tag.
     pub tag: &'a Hash,
+    /// The request that is answered.
     pub request: RequestId,
+    /// The part's index, from 0.
     pub part: u32,
 }
 
@@ -50,34 +55,34 @@ impl Contents {
     /// Splits values into parts that each fit in an entry.
     pub(crate) fn cut(items: Vec<Item>) -> Vec<Self> {
         let mut parts = Vec::<Self>::new();
-        let mut bytes = 0;
+        let mut part_bytes = 0;
         for item in items {
             let size = item.value.encoded_bytes();
-            bytes += size;
+            part_bytes += size;
             match parts.last_mut() {
-                Some(last) if last.0.len() < ITEMS_MAX && bytes <= STEP_MAX_BYTES / 2 => {
+                Some(last) if last.0.len() < ITEMS_MAX && part_bytes <= STEP_MAX_BYTES / 2 => {
                     last.0.push(item)
                 }
                 _ => {
                     parts.push(Self(vec![item]));
-                    bytes = size;
+                    part_bytes = size;
                 }
             }
         }
         parts
     }
 
+    /// Decodes a part, and validates its size and values.
     pub(super) fn read(plain: &[u8]) -> Option<Self> {
         let Self(items) = Self::decode(plain)
             .ok()
             .filter(|contents| contents.0.len() <= ITEMS_MAX)?;
-        let checked = items.into_iter().map(|item| {
-            Some(Item {
-                value: item.value.checked().ok()?,
-                ..item
-            })
-        });
-        checked.collect::<Option<_>>().map(Self)
+        let mut checked = Vec::new();
+        for mut item in items {
+            item.value = item.value.checked().ok()?;
+            checked.push(item);
+        }
+        Some(Self(checked))
     }
 
     /// Seals it with X-Wing so that only the asker can open it. Returns `None` if the key is
@@ -85,18 +90,18 @@ impl Contents {
     pub fn seal(
         &self,
         to: &AnswerKey,
-        place: Place<'_>,
+        binding: Place<'_>,
         rng: &mut dyn CryptoRng,
     ) -> Option<Vec<u8>> {
         let (ciphertext, shared) =
             xwing::encapsulate(to.0.as_slice().try_into().ok()?, rng).ok()?;
-        let key = place.key(&shared, &ciphertext);
+        let key = binding.key(&shared, &ciphertext);
         let plain = Zeroizing::new(self.encode());
         Some(seal_behind(
             &ciphertext,
             &key,
             Domain::EntryPayload,
-            &place.aad(),
+            &binding.aad(),
             &plain,
             Padding::Padme,
             rng,
@@ -105,19 +110,12 @@ impl Contents {
 
     /// Opens what [`Contents::seal`] made.
     #[must_use]
-    pub fn open(sealed: &[u8], secret: XWingSecret, place: Place<'_>) -> Option<Self> {
+    pub fn open(sealed: &[u8], secret: XWingSecret, binding: Place<'_>) -> Option<Self> {
         let (ciphertext, sealed) = sealed.split_first_chunk()?;
-        let key = place.key(&secret.decapsulate(ciphertext).ok()?, ciphertext);
-        Self::read(
-            &open(
-                &key,
-                Domain::EntryPayload,
-                &place.aad(),
-                sealed,
-                Padding::Padme,
-            )
-            .ok()?,
-        )
+        let key = binding.key(&secret.decapsulate(ciphertext).ok()?, ciphertext);
+        let aad = binding.aad();
+        let plain = open(&key, Domain::EntryPayload, &aad, sealed, Padding::Padme).ok()?;
+        Self::read(&plain)
     }
 }
 

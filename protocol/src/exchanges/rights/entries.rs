@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use strum::{EnumIter, IntoStaticStr};
 
-use super::{Outcome, Parcel, Request, RequestId, offer};
+use super::{Asker, Outcome, Parcel, Request, RequestId, offer};
 use crate::{
     exchanges::offers,
     model::{
@@ -38,11 +38,17 @@ const ITEM_MAX_BYTES: usize = 258;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, EnumIter, IntoStaticStr)]
 #[strum(serialize_all = "snake_case")]
 pub enum Right {
+    /// Access to their data (GDPR Article 15).
     Access,
+    /// Erasure of their data (GDPR Article 17).
     Erase,
+    /// Their data in a portable form (GDPR Article 20).
     Port,
+    /// Correction of their data (GDPR Article 16).
     Rectify,
+    /// Restriction of processing (GDPR Article 18).
     Restrict,
+    /// An objection to processing (GDPR Article 21).
     Object,
     /// Asks that a human review an automated decision.
     Review,
@@ -75,36 +81,50 @@ impl Right {
 /// The body of the entry that opens a request.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Requested {
+    /// The id that the person chose.
     pub request: RequestId,
+    /// What is asked for.
     pub right: Right,
     /// The records, fields or columns that it is about. An empty list means everything.
     pub paths: Vec<String>,
+    /// The person's own words. May be empty.
     pub text: String,
+    /// When it was made.
     pub asked: Timestamp,
-    /// This and `extended` are sent only to a company that lost the request in a restore, so that
-    /// its month does not start again.
+    /// When the company received it. This and `extended` are sent only to a company that lost the
+    /// request in a restore, so that its month does not start again.
     pub received: Option<Timestamp>,
+    /// Whether the company has extended its deadline.
     pub extended: bool,
 }
 
 /// The body of each later step of a request.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Answered {
+    /// The request that it belongs to.
     pub request: RequestId,
+    /// Which step it is.
     pub step: Step,
     /// When the step was taken. It stays the same if the entry is resent after a restore.
     pub at: Timestamp,
+    /// The reasons for it.
     pub explanation: Explanation,
 }
 
 /// The steps of a request. The company takes the first five, and the person the last two.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Step {
+    /// The company's receipt, which starts its month.
     Received,
+    /// The company takes two more months.
     Extended,
+    /// The company has carried it out.
     Done,
+    /// The company has carried out a part of it.
     Partly,
+    /// The company refuses it.
     Refused,
+    /// The person withdraws it.
     Withdrawn,
     /// The request had been answered before a restore lost the answer.
     Settled,
@@ -113,8 +133,9 @@ pub enum Step {
 /// The free text that accompanies a step.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Explanation {
-    /// Why something is refused, kept or late.
+    /// Why something is refused, retained or late.
     pub ground: String,
+    /// Any further message.
     pub text: String,
     /// Others to whom the company passed the request on.
     pub told: Vec<String>,
@@ -132,6 +153,7 @@ impl Step {
     }
 }
 
+/// Refuses a text that is neither a path nor a selector.
 pub(super) fn check_path(text: &str) -> Result<(), Refusal> {
     match text.parse::<Path>() {
         Err(error) if text.parse::<Selector>().is_err() => Err(Refusal::bad_path(text, &error)),
@@ -193,19 +215,18 @@ impl EntryHandler for Requested {
     /// keep dialling it.
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
         let is_new = Request::find(tx, peer.id, self.request)?.is_none();
-        Ok(
-            (is_new && about::is_companys(tx)? && Request::has_room(tx, peer, false)?)
-                .then_some(()),
-        )
+        let is_allowed =
+            is_new && about::is_companys(tx)? && Request::has_room(tx, peer, Asker::Peer)?;
+        Ok(is_allowed.then_some(()))
     }
 
     fn apply(
-        said: &Authorized<Self>,
+        entry: &Authorized<Self>,
         (): (),
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        let body = said.body().clone();
+        let body = entry.body().clone();
         let now = tx.wall();
         if Budget::Requests
             .charge(tx, peer, budget::ROW_BYTES + body.encode().len() as u64)?
@@ -214,27 +235,24 @@ impl EntryHandler for Requested {
             return Ok(());
         }
 
-        let earlier = if incarnation::is_resumed(tx, peer)? {
+        let earlier_receipt = if incarnation::is_resumed(tx, peer)? {
             body.received
         } else {
             None
         };
-        let received = Some(earlier.map_or(now, |at| at.max(peer.since).min(now)));
-        let mut request = Request::new(
-            peer,
-            false,
-            Self {
-                received,
-                asked: body.asked.min(now),
-                ..body
-            },
-        );
-        request.answer_key = said.extras().get();
+        let received = Some(earlier_receipt.map_or(now, |at| at.max(peer.since).min(now)));
+        let body = Self {
+            received,
+            asked: body.asked.min(now),
+            ..body
+        };
+        let mut request = Request::new(peer, Asker::Peer, body);
+        request.answer_key = entry.extras().get();
         request.begin(tx)?;
         watch_event::of_case(tx, peer, "right_requested", request.shown);
 
         // A resent request already has its receipt.
-        if earlier.is_none() {
+        if earlier_receipt.is_none() {
             offer(tx, peer, &request.step(Step::Received, now), None)?;
         }
 
@@ -246,7 +264,18 @@ impl EntryHandler for Requested {
     }
 
     fn line(&self, _: &Names<'_, '_>) -> StoreResult<LogLine> {
-        Ok(LogLine::new(Self::LINES[self.right as usize].0).selectors(&self.paths))
+        let id = match self.right {
+            Right::Access => "log-right-access",
+            Right::Erase => "log-right-erase",
+            Right::Port => "log-right-port",
+            Right::Rectify => "log-right-rectify",
+            Right::Restrict => "log-right-restrict",
+            Right::Object => "log-right-object",
+            Right::Review => "log-right-review",
+            Right::Cancel => "log-right-cancel",
+            Right::Undo => "log-right-undo",
+        };
+        Ok(LogLine::new(id).selectors(&self.paths))
     }
 }
 
@@ -261,7 +290,6 @@ impl WithinLimits for Answered {
 
 impl EntryHandler for Answered {
     type Row = Request;
-    /// In the order of [`Step`].
     const LINES: Lines = &[
         ("log-right-received", &["id"]),
         ("log-right-extended", &["id"]),
@@ -280,27 +308,27 @@ impl EntryHandler for Answered {
             return Ok(None);
         };
 
-        let may = match self.step {
+        let is_allowed = match self.step {
             step if !request.is_ours => step.is_the_askers(),
             Step::Received => request.body.received.is_none(),
             // Whatever date the extension claims, it was written after the last head that we have.
-            Step::Extended => request.can_be_extended(
-                log::theirs(tx, peer)?
-                    .head
-                    .map_or(self.at, |head| head.at.max(self.at)),
-            ),
+            Step::Extended => {
+                let head = log::theirs(tx, peer)?.head;
+                let written_at = head.map_or(self.at, |head| head.at.max(self.at));
+                request.can_be_extended(written_at)
+            }
             _ => true,
         };
-        Ok(may.then_some(request))
+        Ok(is_allowed.then_some(request))
     }
 
     fn apply(
-        said: &Authorized<Self>,
+        entry: &Authorized<Self>,
         mut request: Request,
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        let body = said.body().clone();
+        let body = entry.body().clone();
         // A company that marks our request as withdrawn will not act on it, and we may never have
         // withdrawn it. That counts as a refusal.
         let step = if request.is_ours && body.step == Step::Withdrawn {
@@ -311,10 +339,10 @@ impl EntryHandler for Answered {
 
         // A receipt is due with the first acknowledgement of the request. Delaying it gains the
         // company no time.
-        let own = log::own(tx, peer)?;
+        let own_log = log::own(tx, peer)?;
         let is_prompt = request
             .entry
-            .is_some_and(|(log, sequence)| log == own.log && sequence > own.acknowledged);
+            .is_some_and(|(log, sequence)| log == own_log.log && sequence > own_log.acknowledged);
         let latest = if step == Step::Received && !is_prompt {
             request.body.asked
         } else {
@@ -323,19 +351,9 @@ impl EntryHandler for Answered {
         let at = body.at.min(latest).max(request.body.asked);
 
         if matches!(step, Step::Done | Step::Partly) {
-            request.outcome = said.extras().get::<Outcome>();
-            request.covered = said.extras().get();
-            if request.is_ours && request.body.right == Right::Erase {
-                let done = request.outcome.iter().flat_map(|outcome| &outcome.done);
-                offers::ended_by_erasure(tx, peer, |kind| {
-                    done.clone().any(|count| count.kind.as_str() == kind)
-                })?;
-            }
-
-            let parts = request.outcome.as_ref().map_or(0, |outcome| outcome.parts);
-            if parts > 0 && request.body.right.brings_records() {
-                Parcel::expect(tx, peer, &request, parts)?;
-            }
+            request.outcome = entry.extras().get::<Outcome>();
+            request.covered = entry.extras().get();
+            apply_outcome(tx, peer, &request)?;
         }
 
         request.take(tx, Self { step, at, ..body })?;
@@ -350,6 +368,33 @@ impl EntryHandler for Answered {
     }
 
     fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
-        Request::line(names, Self::LINES[self.step as usize].0, self.request)
+        let id = match self.step {
+            Step::Received => "log-right-received",
+            Step::Extended => "log-right-extended",
+            Step::Done => "log-right-done",
+            Step::Partly => "log-right-partly",
+            Step::Refused => "log-right-refused",
+            Step::Withdrawn => "log-right-withdrawn",
+            Step::Settled => "log-right-settled",
+        };
+        Request::line(names, id, self.request)
     }
+}
+
+/// Acts on what the company did: ends the wishes and the following that it erased, and begins to
+/// fetch the records of its answer.
+fn apply_outcome(tx: &mut Tx<'_>, peer: &Relationship, request: &Request) -> StepResult<()> {
+    if request.is_ours && request.body.right == Right::Erase {
+        let is_erased = |kind: &str| {
+            let mut tallies = request.outcome.iter().flat_map(|outcome| &outcome.done);
+            tallies.any(|tally| tally.kind.as_str() == kind)
+        };
+        offers::ended_by_erasure(tx, peer, is_erased)?;
+    }
+
+    let parts = request.outcome.as_ref().map_or(0, |outcome| outcome.parts);
+    if parts > 0 && request.body.right.brings_records() {
+        Parcel::expect(tx, peer, request, parts)?;
+    }
+    Ok(())
 }

@@ -44,14 +44,18 @@ const FETCHABLE: Duration = Duration::from_secs(366 * 86_400);
 /// Asks for one part.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Fetch {
+    /// The request that the parcel belongs to.
     pub request: RequestId,
+    /// The part's index, from 0.
     pub part: u32,
 }
 
 /// The body of an entry whose payload is one part.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Part {
+    /// The request that the parcel belongs to.
     pub request: RequestId,
+    /// The part's index, from 0.
     pub part: u32,
     /// Whether the sender lacks the part, in which case there is no payload.
     pub gone: bool,
@@ -61,9 +65,11 @@ pub struct Part {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumString, IntoStaticStr)]
 #[strum(serialize_all = "snake_case")]
 pub enum Transfer {
+    /// Parts are still being fetched.
     UnderWay,
     /// We hold the values back, because the peer's identity is in doubt.
     Held,
+    /// All parts have been transferred.
     Complete,
     /// Some parts will never arrive.
     Lost,
@@ -109,10 +115,12 @@ pub(crate) fn is_withheld(peer: &Relationship) -> bool {
 
 /// Sends the parts that were held back from a peer, if it may have them now.
 pub(crate) fn release(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
-    let mut waiting = Parcel::open_with(tx, peer.id)?
-        .into_iter()
-        .filter(|parcel| parcel.wanted.is_some());
-    waiting.try_for_each(|parcel| parcel.serve(tx, peer))
+    for parcel in Parcel::open_with(tx, peer.id)? {
+        if parcel.wanted.is_some() {
+            parcel.serve(tx, peer)?;
+        }
+    }
+    Ok(())
 }
 
 /// Whether the payload of this entry of ours is a part of a parcel for this peer.
@@ -134,22 +142,26 @@ pub(crate) fn recall(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
 }
 
 impl Parcel {
-    fn new(request: &Request, is_incoming: bool, parts: u32, until: Timestamp) -> Self {
+    fn outgoing(request: &Request, parts: u32, until: Timestamp) -> Self {
         let (relationship, request) = request.key();
-        let wanted = None;
-        let sent = None;
-        let held_until = None;
         Self {
             relationship,
             request,
-            is_incoming,
+            is_incoming: false,
             parts,
             passed: 0,
-            wanted,
-            sent,
-            held_until,
+            wanted: None,
+            sent: None,
+            held_until: None,
             until,
             is_over: false,
+        }
+    }
+
+    fn incoming(request: &Request, parts: u32, until: Timestamp) -> Self {
+        Self {
+            is_incoming: true,
+            ..Self::outgoing(request, parts, until)
         }
     }
 
@@ -161,7 +173,7 @@ impl Parcel {
             count += 1;
         }
         if count > 0 {
-            Self::new(request, false, count, tx.wall().after(FETCHABLE)).save(tx);
+            Self::outgoing(request, count, tx.wall().after(FETCHABLE)).save(tx);
         }
         count
     }
@@ -173,23 +185,20 @@ impl Parcel {
         request: &Request,
         parts: u32,
     ) -> StepResult<()> {
-        Self::new(request, true, parts, tx.wall().after(PATIENCE)).fetch(tx, peer)
+        Self::incoming(request, parts, tx.wall().after(PATIENCE)).fetch(tx, peer)
     }
 
+    /// Saves it, and asks the peer for the next part.
     fn fetch(self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
         self.save(tx);
-        offer(
-            tx,
-            peer,
-            &Fetch {
-                request: self.request,
-                part: self.passed,
-            },
-            None,
-        )
-        .map(drop)
+        let body = Fetch {
+            request: self.request,
+            part: self.passed,
+        };
+        offer(tx, peer, &body, None).map(drop)
     }
 
+    /// Sends the part that the peer waits for, unless values are withheld from it.
     fn serve(mut self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
         self.held_until = is_withheld(peer).then_some(Timestamp::NEVER);
         if self.held_until.is_none()
@@ -204,8 +213,8 @@ impl Parcel {
                 gone: row.is_none(),
             };
             let log = log::own(tx, peer)?.log;
-            self.sent = offer(tx, peer, &body, row.as_ref().map(|row| row.0.as_slice()))?
-                .map(|at| (log, at));
+            let payload = row.as_ref().map(|row| row.0.as_slice());
+            self.sent = offer(tx, peer, &body, payload)?.map(|sequence| (log, sequence));
             self.passed = self.passed.max(part + 1);
         }
 
@@ -228,6 +237,7 @@ impl Parcel {
         Slot::Secret.shred(tx, self.key())
     }
 
+    /// How far its transfer has come.
     pub(crate) fn transfer(&self) -> Transfer {
         match (self.is_over, self.wanted.is_some()) {
             (false, true) => Transfer::Held,
@@ -246,19 +256,20 @@ impl Parcel {
         payload: &[u8],
     ) -> StepResult<bool> {
         if !request.is_ours {
-            let contents = Contents::read(payload);
-            return Ok(contents
-                .map(|contents| tx.put(&Slot::Corrections.key(self.key(), 0), &contents))
-                .is_some());
+            let Some(corrections) = Contents::read(payload) else {
+                return Ok(false);
+            };
+            tx.put(&Slot::Corrections.key(self.key(), 0), &corrections);
+            return Ok(true);
         }
 
-        let place = Place {
+        let binding = Place {
             tag: &peer.tag,
             request: self.request,
             part: self.passed,
         };
-        let opened =
-            rows::secret(tx, self.key())?.and_then(|secret| Contents::open(payload, secret, place));
+        let opened = rows::secret(tx, self.key())?
+            .and_then(|secret| Contents::open(payload, secret, binding));
         let Some(Contents(items)) = opened else {
             return Ok(false);
         };
@@ -296,7 +307,7 @@ impl Case for Parcel {
     }
 
     fn is_settled(&self) -> bool {
-        self.is_over || !self.is_incoming && self.wanted.is_none()
+        self.is_over || (!self.is_incoming && self.wanted.is_none())
     }
 
     fn not_found(id: &str) -> Refusal {
@@ -354,32 +365,27 @@ impl EntryHandler for Fetch {
     }
 
     fn apply(
-        said: &Authorized<Self>,
+        entry: &Authorized<Self>,
         (): (),
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        let Self { request, part } = *said.body();
-        match Parcel::find(tx, peer.id, request)?
-            .filter(|one| !one.is_incoming && !one.is_over && part < one.parts)
+        let Self { request, part } = *entry.body();
+        if let Some(mut parcel) = Parcel::find(tx, peer.id, request)?
+            && !parcel.is_incoming
+            && !parcel.is_over
+            && part < parcel.parts
         {
-            Some(parcel) => Parcel {
-                wanted: Some(part),
-                ..parcel
-            }
-            .serve(tx, peer),
-            None => offer(
-                tx,
-                peer,
-                &Part {
-                    request,
-                    part,
-                    gone: true,
-                },
-                None,
-            )
-            .map(drop),
+            parcel.wanted = Some(part);
+            return parcel.serve(tx, peer);
         }
+
+        let body = Part {
+            request,
+            part,
+            gone: true,
+        };
+        offer(tx, peer, &body, None).map(drop)
     }
 
     fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
@@ -405,20 +411,20 @@ impl EntryHandler for Part {
     /// left could keep writing records here.
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Self::Row>> {
         let parcel = Parcel::find(tx, peer.id, self.request)?;
-        let awaited =
-            parcel.filter(|one| one.is_incoming && !one.is_over && one.passed == self.part);
+        let awaited = parcel
+            .filter(|parcel| parcel.is_incoming && !parcel.is_over && parcel.passed == self.part);
         Ok(Request::find(tx, peer.id, self.request)?.zip(awaited))
     }
 
     fn apply(
-        said: &Authorized<Self>,
+        entry: &Authorized<Self>,
         row: Self::Row,
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
         let (request, mut parcel) = row;
-        let is_read = match said.payload() {
-            _ if said.body().gone => false,
+        let is_read = match entry.payload() {
+            _ if entry.body().gone => false,
             Some(payload) => parcel.unpack(tx, peer, &request, payload)?,
             // The sender withheld it, for example because it froze the relationship.
             None => return Ok(()),
@@ -428,20 +434,21 @@ impl EntryHandler for Part {
             return parcel.fetch(tx, peer);
         }
 
-        watch_event::of_case(
-            tx,
-            peer,
-            if is_read {
-                "right_data_arrived"
-            } else {
-                "right_data_lost"
-            },
-            request.shown,
-        );
+        let event = if is_read {
+            "right_data_arrived"
+        } else {
+            "right_data_lost"
+        };
+        watch_event::of_case(tx, peer, event, request.shown);
         Ok(parcel.close(tx)?)
     }
 
     fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
-        Request::line(names, Self::LINES[usize::from(self.gone)].0, self.request)
+        let id = if self.gone {
+            "log-right-part-gone"
+        } else {
+            "log-right-part"
+        };
+        Request::line(names, id, self.request)
     }
 }

@@ -18,8 +18,10 @@ use crate::{
     },
 };
 
+/// The relationship and the id of a request.
 pub(crate) type Of = (RelationshipId, RequestId);
 
+/// The kinds of rows that belong to a request.
 #[derive(Clone, Copy)]
 pub(crate) enum Slot {
     /// The seed of the request's key, until the answer has arrived.
@@ -33,6 +35,7 @@ pub(crate) enum Slot {
 }
 
 impl Slot {
+    /// The prefix of all rows of this kind for one request.
     pub(crate) fn all(self, (peer, request): Of) -> Key {
         Key::table(Table::Rights)
             .and(peer.as_bytes())
@@ -40,19 +43,23 @@ impl Slot {
             .and(&[self as u8])
     }
 
-    pub(crate) fn key(self, of: Of, part: u32) -> Key {
-        self.all(of).and(&part.to_be_bytes())
+    /// The key of the row for one part. Kinds with a single row use part 0.
+    pub(crate) fn key(self, request: Of, part: u32) -> Key {
+        self.all(request).and(&part.to_be_bytes())
     }
 
     /// Deletes its rows, and makes their old bytes unreadable.
-    pub(super) fn shred(self, tx: &mut Tx<'_>, of: Of) -> StoreResult<()> {
-        let keys = tx.keys(&self.all(of))?;
-        keys.iter().for_each(|key| tx.delete(key));
+    pub(super) fn shred(self, tx: &mut Tx<'_>, request: Of) -> StoreResult<()> {
+        let keys = tx.keys(&self.all(request))?;
         if keys.is_empty() {
-            Ok(())
-        } else {
-            Job::reseal(tx, of.0.as_bytes()[0])
+            return Ok(());
         }
+
+        for key in &keys {
+            tx.delete(key);
+        }
+        let (peer, _) = request;
+        Job::reseal(tx, peer.as_bytes()[0])
     }
 }
 
@@ -76,16 +83,17 @@ impl Drop for PartRow {
     }
 }
 
-pub(super) fn secret(tx: &Tx<'_>, of: Of) -> StoreResult<Option<XWingSecret>> {
+/// Loads the key that opens a request's answer, unless it was shredded.
+pub(super) fn secret(tx: &Tx<'_>, request: Of) -> StoreResult<Option<XWingSecret>> {
     Ok(tx
-        .get::<SecretRow>(&Slot::Secret.key(of, 0))?
+        .get::<SecretRow>(&Slot::Secret.key(request, 0))?
         .map(|row| XWingSecret::from_bytes(row.0.bytes())))
 }
 
 /// The fields that an answer has brought so far.
-pub(super) fn arrived(tx: &Tx<'_>, of: Of) -> StoreResult<Vec<FieldPath>> {
+pub(super) fn arrived(tx: &Tx<'_>, request: Of) -> StoreResult<Vec<FieldPath>> {
     Ok(tx
-        .scan_all::<ArrivedRow>(&Slot::Arrived.all(of))?
+        .scan_all::<ArrivedRow>(&Slot::Arrived.all(request))?
         .into_iter()
         .flat_map(|(_, row)| row.0)
         .collect())

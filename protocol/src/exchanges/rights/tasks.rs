@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use allod_crypto::XWingSecret;
 
 use super::{
-    AnswerKey, Answered, Contents, Explanation, Item, OPEN_MAX, Parcel, Request, RequestId,
+    AnswerKey, Answered, Asker, Contents, Explanation, Item, OPEN_MAX, Parcel, Request, RequestId,
     Requested, Right, State, Step, Transfer, VERB,
     entries::check_path,
     rows::{self, SecretRow, Slot},
@@ -38,8 +38,11 @@ use crate::{
 /// A request as people see it.
 #[derive(Clone, Debug)]
 pub struct View {
+    /// The request's row.
     pub request: Request,
+    /// The peer's petname.
     pub peer: String,
+    /// Where it stands now.
     pub state: State,
     /// Whether the peer's identity is in doubt, because it is frozen or was restored recently.
     pub in_doubt: bool,
@@ -56,33 +59,36 @@ pub(crate) fn is_in_doubt(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool>
     Ok(peer.frozen.is_some() || peer.doubts.paused_until.is_some() || is_restored)
 }
 
+/// Whether an erasure was answered while the purge of a grant is still unconfirmed.
 fn copies_remain(tx: &Tx<'_>, request: &Request) -> StoreResult<bool> {
     let is_answered = request
         .end
         .as_ref()
         .is_some_and(|end| matches!(end.step, Step::Done | Step::Partly));
 
-    // A company without systems drops its copies within moments, and need not be told to wait for
-    // itself.
+    // A company without systems drops its copies within moments, and need not be shown that it
+    // waits for itself.
     if request.body.right != Right::Erase
         || !is_answered
-        || !request.is_ours && System::all(tx)?.is_empty()
+        || (!request.is_ours && System::all(tx)?.is_empty())
     {
         return Ok(false);
     }
 
-    let way = if request.is_ours {
+    let direction = if request.is_ours {
         Direction::Given
     } else {
         Direction::Held
     };
-    let is_awaited =
-        |one: &Grant| one.direction == way && one.mode != Mode::Give && one.purge == Purge::Awaited;
+    let is_awaited = |grant: &Grant| {
+        grant.direction == direction && grant.mode != Mode::Give && grant.purge == Purge::Awaited
+    };
     Ok(Grant::with(tx, request.relationship)?
         .iter()
         .any(is_awaited))
 }
 
+/// Describes a request as people see it.
 pub(crate) fn view(tx: &Tx<'_>, request: Request) -> StepResult<View> {
     let peer = Relationship::load(tx, request.relationship)?;
     let in_doubt = is_in_doubt(tx, &peer)?;
@@ -107,9 +113,13 @@ pub(crate) fn needs_letters(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<boo
 /// Sends a request to a company. A rectification includes our current values of its paths.
 #[derive(Debug)]
 pub struct New {
+    /// The company's petname.
     pub peer: String,
+    /// What is asked for.
     pub right: Right,
+    /// The records, fields or columns concerned, by our own paths. Empty for everything.
     pub paths: Vec<String>,
+    /// The person's own words. May be empty.
     pub text: String,
 }
 
@@ -131,7 +141,7 @@ impl Task for New {
             return Err(Refusal::NotACompany { peer: name }.into());
         }
 
-        if !Request::has_room(tx, &peer, true)? {
+        if !Request::has_room(tx, &peer, Asker::Us)? {
             return Err(Refusal::TooManyCases {
                 peer: name,
                 most: OPEN_MAX as u64,
@@ -140,22 +150,25 @@ impl Task for New {
             .into());
         }
 
-        paths.iter().try_for_each(|path| check_path(path))?;
+        for path in &paths {
+            check_path(path)?;
+        }
+
         let id = RequestId::random(tx.rng);
-        let theirs = paths
+        let their_paths = paths
             .iter()
             .map(|path| path_as_theirs(tx, &peer, path))
             .collect::<Result<_, _>>()?;
         let body = Requested {
             request: id,
             right,
-            paths: theirs,
+            paths: their_paths,
             text,
             asked: tx.wall(),
             received: None,
             extended: false,
         };
-        let mut request = Request::new(&peer, true, body);
+        let mut request = Request::new(&peer, Asker::Us, body);
 
         if right.brings_records() {
             let secret = XWingSecret::generate(tx.rng);
@@ -179,24 +192,25 @@ impl Task for New {
 
 /// The company's own name for a record that one of its answers brought. Any other record keeps its
 /// name.
-fn as_theirs(tx: &Tx<'_>, peer: &Relationship, ours: &RecordPath) -> StepResult<RecordPath> {
-    let their_id = ours.field(FieldName::known("their_id"));
-    if gift::is_given(ours)
+fn as_theirs(tx: &Tx<'_>, peer: &Relationship, own_path: &RecordPath) -> StepResult<RecordPath> {
+    let their_id = own_path.field(FieldName::known("their_id"));
+    if gift::is_given(own_path)
         && let Some(id) = record::present(tx, &their_id)?
             .and_then(|id| RecordId::parse(&id.value.to_string()).ok())
     {
         for request in Request::with(tx, peer.id)? {
             if rows::arrived(tx, request.key())?.contains(&their_id) {
                 return Ok(RecordPath {
-                    kind: ours.kind.clone(),
+                    kind: own_path.kind.clone(),
                     id,
                 });
             }
         }
     }
-    Ok(ours.clone())
+    Ok(own_path.clone())
 }
 
+/// Translates the text of a path like [`as_theirs`]. A selector stays as it is.
 fn path_as_theirs(tx: &Tx<'_>, peer: &Relationship, path: &str) -> StepResult<String> {
     Ok(match path.parse() {
         Ok(Path::Record(record)) => as_theirs(tx, peer, &record)?.to_string(),
@@ -218,19 +232,16 @@ fn corrections(tx: &Tx<'_>, peer: &Relationship, paths: &[String]) -> StepResult
             Path::Record(record) => (record.clone(), record::fields(tx, &record)?),
             Path::Field(path) => (path.record.clone(), vec![record::field(tx, &path)?]),
         };
-        let theirs = as_theirs(tx, peer, &record)?;
+        let their_record = as_theirs(tx, peer, &record)?;
         for FieldView { path, value, .. } in fields {
             let field = FieldName::known(path.rsplit('/').next().unwrap_or_default());
+            let own_path = record.field(field.clone());
+
             // A value that could not be lent must not be sent as a correction either.
-            grant::check_terms(
-                &[Selector::Field(record.field(field.clone()))],
-                None,
-                None,
-                tx.wall(),
-            )?;
-            about::refuse_another(tx, Some(peer.id), &record.field(field.clone()))?;
+            grant::check_terms(&[Selector::Field(own_path.clone())], None, None, tx.wall())?;
+            about::refuse_another(tx, Some(peer.id), &own_path)?;
             items.push(Item {
-                path: theirs.field(field),
+                path: their_record.field(field),
                 pseudonym: None,
                 value,
             });
@@ -238,7 +249,7 @@ fn corrections(tx: &Tx<'_>, peer: &Relationship, paths: &[String]) -> StepResult
     }
 
     match Contents::cut(items).as_slice() {
-        [one] => Ok(one.encode()),
+        [part] => Ok(part.encode()),
         _ => Err(Refusal::TooMuchToSay {}.into()),
     }
 }
@@ -246,8 +257,11 @@ fn corrections(tx: &Tx<'_>, peer: &Relationship, paths: &[String]) -> StepResult
 /// Answers an incoming request with text only, extends it, or withdraws a request of ours.
 #[derive(Debug)]
 pub struct Reply {
+    /// A prefix of the request's id.
     pub request: String,
+    /// The step to take.
     pub step: Step,
+    /// The reasons, which an extension, a refusal and a partial answer need.
     pub explanation: Explanation,
 }
 
@@ -288,16 +302,13 @@ impl Task for Reply {
             explanation: self.explanation,
             ..request.step(self.step, tx.wall())
         };
-        match log::append(
-            tx,
-            &Relationship::load(tx, request.relationship)?,
-            &body,
-            None,
-        ) {
+        let peer = Relationship::load(tx, request.relationship)?;
+        match log::append(tx, &peer, &body, None) {
+            Ok(_) => {}
             // A company must not be able to keep a request open by claiming that it cannot read the
             // withdrawal.
             Err(StepError::Refused(Refusal::PeerTooOld { .. })) if request.is_ours => {}
-            appended => drop(appended?),
+            Err(error) => return Err(error),
         }
 
         request.take(tx, body)?;
@@ -313,12 +324,14 @@ impl Task for Arrived {
     type Output = Vec<FieldView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<FieldView>> {
-        let paths = BTreeSet::from_iter(rows::arrived(tx, Request::named(tx, &self.0)?.key())?);
+        let request = Request::named(tx, &self.0)?;
+        let paths: BTreeSet<_> = rows::arrived(tx, request.key())?.into_iter().collect();
+
         // The person may have removed some since.
         paths
             .iter()
             .map(|path| record::field(tx, path))
-            .filter(|one| !matches!(one, Err(StepError::Refused(_))))
+            .filter(|field| !matches!(field, Err(StepError::Refused(_))))
             .collect()
     }
 }
@@ -341,6 +354,7 @@ impl Task for Show {
 pub struct List {
     /// `Some(true)` lists only our requests, and `Some(false)` only incoming ones.
     pub ours: Option<bool>,
+    /// The page to return.
     pub page: Page,
 }
 
@@ -348,11 +362,11 @@ impl Task for List {
     type Output = Listing<View>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Listing<View>> {
-        let mut all = Request::all(tx)?;
-        all.retain(|request| self.ours.is_none_or(|ours| ours == request.is_ours));
-        all.sort_by_key(|request| (request.body.asked, request.shown));
+        let mut requests = Request::all(tx)?;
+        requests.retain(|request| self.ours.is_none_or(|ours| ours == request.is_ours));
+        requests.sort_by_key(|request| (request.body.asked, request.shown));
         if self.ours == Some(false) {
-            all.sort_by_cached_key(|request| {
+            requests.sort_by_cached_key(|request| {
                 if request.is_over() {
                     Timestamp::NEVER
                 } else {
@@ -361,15 +375,17 @@ impl Task for List {
             });
         }
 
-        let Listing { items, next } = self.page.of(all, |request| request.shown.long());
-        Ok(Listing {
-            items: items
-                .into_iter()
-                .map(|request| view(tx, request))
-                .collect::<Result<_, _>>()?,
-            next,
-        })
+        list_page(tx, &self.page, requests)
     }
+}
+
+fn list_page(tx: &Tx<'_>, page: &Page, requests: Vec<Request>) -> StepResult<Listing<View>> {
+    let Listing { items, next } = page.of(requests, |request| request.shown.long());
+    let views = items.into_iter().map(|request| view(tx, request));
+    Ok(Listing {
+        items: views.collect::<Result<_, _>>()?,
+        next,
+    })
 }
 
 /// Lists the incoming requests that wait for an answer, by due date. It reads no request that has
@@ -381,16 +397,11 @@ impl Task for ListWaiting {
     type Output = Listing<View>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Listing<View>> {
-        let mut all = Request::all_open(tx)?;
-        all.retain(|request| !request.is_ours);
-        all.sort_by_cached_key(|request| (request.answer_due(), request.body.asked, request.shown));
-        let Listing { items, next } = self.0.of(all, |request| request.shown.long());
-        Ok(Listing {
-            items: items
-                .into_iter()
-                .map(|request| view(tx, request))
-                .collect::<Result<_, _>>()?,
-            next,
-        })
+        let mut requests = Request::all_open(tx)?;
+        requests.retain(|request| !request.is_ours);
+        requests.sort_by_cached_key(|request| {
+            (request.answer_due(), request.body.asked, request.shown)
+        });
+        list_page(tx, &self.0, requests)
     }
 }

@@ -19,7 +19,7 @@ use crate::{
     sharing::{
         agreement,
         ask::Ask,
-        grant::{Grant, Terms, overlap},
+        grant::{Grant, Lent, Terms, overlap},
         recipients,
         terms::choice::agreement_for,
     },
@@ -30,11 +30,11 @@ use crate::{
     },
 };
 
-/// After this many loans to one company in 24 hours, its asks wait for the person.
+/// After this many grants to one company in 24 hours, its asks wait for the person.
 const LOANS_A_DAY: usize = 10;
 const DAY: Duration = Duration::from_secs(86_400);
 
-/// The time from which loans made by hand count, or `None` if none does. A restore of either side,
+/// The time from which grants made by hand count, or `None` if none does. A restore of either side,
 /// a breach, a change of domain or a request to stop requires new consent.
 fn trusted_since(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Timestamp>> {
     let domain = domain::standing(tx, peer)?;
@@ -45,27 +45,27 @@ fn trusted_since(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Timesta
         return Ok(None);
     }
 
-    let mut restored = None;
+    let mut restored_at = None;
     if incarnation::is_resumed(tx, peer)? {
-        restored = log::kept(tx, peer, log::own(tx, peer)?.log, 1)?.map(|first| first.at);
+        restored_at = log::kept(tx, peer, log::own(tx, peer)?.log, 1)?.map(|first| first.at);
     }
 
-    let stops = |one: &Request| {
-        one.is_ours
+    let asks_to_stop = |request: &Request| {
+        request.is_ours
             && matches!(
-                one.body.right,
+                request.body.right,
                 Right::Erase | Right::Restrict | Right::Object | Right::Cancel
             )
     };
-    let stopped = Request::with(tx, peer.id)?
+    let stopped_at = Request::with(tx, peer.id)?
         .into_iter()
-        .filter(stops)
-        .map(|one| one.body.asked)
+        .filter(asks_to_stop)
+        .map(|request| request.body.asked)
         .max();
 
     let doubts = [
-        stopped,
-        restored,
+        stopped_at,
+        restored_at,
         peer.doubts.rival_at,
         domain.and_then(|domain| domain.moved),
         breach::last(tx, peer.id)?,
@@ -73,7 +73,7 @@ fn trusted_since(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Timesta
     Ok(Some(doubts.into_iter().flatten().max().unwrap_or_default()))
 }
 
-/// The loans made by hand, newest first, each reduced to the fields that a rule may lend again.
+/// The grants made by hand, newest first, each reduced to the fields that a rule may lend again.
 pub(super) fn precedents(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Grant>> {
     let Some(since) = trusted_since(tx, peer)? else {
         return Ok(Vec::new());
@@ -82,21 +82,7 @@ pub(super) fn precedents(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Gr
     let mut given = Grant::with(tx, peer.id)?;
     given.retain(|grant| grant.is_ours() && grant.mode != Mode::Give);
     given.sort_by_key(|grant| std::cmp::Reverse(grant.not_before));
-    let mut taken_back = Vec::new();
-    for grant in &given {
-        // What the company gave back was not revoked by the person.
-        let returned = if grant.given_back {
-            grant.ended_at()
-        } else {
-            None
-        };
-        taken_back.extend(
-            grant
-                .selectors
-                .iter()
-                .filter(|lent| lent.taken_back.is_some() && lent.taken_back != returned),
-        );
-    }
+    let revoked: Vec<_> = given.iter().flat_map(revoked_by_person).collect();
 
     let mut precedents = Vec::new();
     for grant in given.iter().filter(|grant| grant.not_before > since) {
@@ -106,23 +92,7 @@ pub(super) fn precedents(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Gr
 
         let mut selectors = Vec::new();
         for lent in &grant.selectors {
-            // A column may since have gained records that the person never lent.
-            let Selector::Field(path) = &lent.selector else {
-                continue;
-            };
-
-            let mut later = taken_back
-                .iter()
-                .filter(|taken| taken.taken_back >= Some(grant.not_before));
-
-            // Each month's answer needs its own yes, since a series of them shows more than one
-            // does.
-            let holds = |answer| record::answers::holds_since(tx, answer, grant.not_before);
-            if !lent.selector.is_delicate()
-                && ComputedAnswer::at(path).map_or(Ok(true), holds)?
-                && !later.any(|taken| overlap(&taken.selector, &lent.selector))
-                && record::present(tx, path)?.is_some()
-            {
+            if may_lend_again(tx, grant, &lent.selector, &revoked)? {
                 selectors.push(lent.clone());
             }
         }
@@ -133,6 +103,48 @@ pub(super) fn precedents(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Gr
         });
     }
     Ok(precedents)
+}
+
+/// The selectors of a grant that the person revoked, without those that the company gave back.
+fn revoked_by_person(grant: &Grant) -> impl Iterator<Item = &Lent> {
+    let given_back_at = if grant.given_back {
+        grant.ended_at()
+    } else {
+        None
+    };
+    grant
+        .selectors
+        .iter()
+        .filter(move |lent| lent.taken_back.is_some() && lent.taken_back != given_back_at)
+}
+
+/// Whether a rule may lend a selector of this grant again. `revoked` is all that the person has
+/// revoked from the company.
+fn may_lend_again(
+    tx: &Tx<'_>,
+    grant: &Grant,
+    selector: &Selector,
+    revoked: &[&Lent],
+) -> StoreResult<bool> {
+    // A column may since have gained records that the person never lent.
+    let Selector::Field(path) = selector else {
+        return Ok(false);
+    };
+    if selector.is_delicate() {
+        return Ok(false);
+    }
+
+    // Each month's answer needs its own consent, since a series of them shows more than one does.
+    if let Some(answer) = ComputedAnswer::at(path)
+        && !record::answers::holds_since(tx, answer, grant.not_before)?
+    {
+        return Ok(false);
+    }
+
+    let is_revoked_since = revoked
+        .iter()
+        .any(|lent| lent.taken_back >= Some(grant.not_before) && overlap(&lent.selector, selector));
+    Ok(!is_revoked_since && record::present(tx, path)?.is_some())
 }
 
 /// The terms that a rule lends for this ask. `None` if the person has to decide.
@@ -182,28 +194,29 @@ pub(super) fn terms(
     }
 
     // What the person lent under signed terms is only lent again under the same terms.
+    let is_compatible = |hash| {
+        used.iter()
+            .all(|grant| grant.agreement == hash || agreement::is_built_in(&grant.agreement))
+    };
     let agreement = match agreement_for(tx, peer, &ask.purpose, Some(ask.id), None) {
-        Ok(hash)
-            if used.iter().all(|grant| {
-                grant.agreement == hash || agreement::is_built_in(&grant.agreement)
-            }) =>
-        {
-            Some(hash)
-        }
+        Ok(hash) if is_compatible(hash) => Some(hash),
         Ok(_) | Err(StepError::Refused(_)) => return Ok(None),
-        Err(stop) => return Err(stop.into_fault()),
+        Err(error) => return Err(error.into_fault()),
     };
 
-    let as_long = |grant: &&Grant| {
-        grant
-            .not_after
-            .map(|end| tx.wall().after(end.since(grant.not_before)))
-    };
+    // The new grant lasts no longer than any of its precedents did.
+    let durations = used
+        .iter()
+        .filter_map(|grant| Some(grant.not_after?.since(grant.not_before)));
+    let until = durations
+        .map(|duration| tx.wall().after(duration))
+        .chain(ask.until)
+        .min();
     Ok((!selectors.is_empty()).then(|| Terms {
         selectors,
         purpose: ask.purpose.clone(),
         mode: ask.mode,
-        until: used.iter().filter_map(as_long).chain(ask.until).min(),
+        until,
         lease: used.iter().filter_map(|grant| grant.lease()).min(),
         ask: Some(ask.id),
         agreement,

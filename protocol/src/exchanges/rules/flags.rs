@@ -81,13 +81,14 @@ pub fn sort_of(selector: &Selector) -> &str {
     }
 }
 
+/// Whether a selector is in a category that the purpose does not usually need.
 fn is_beyond(purpose: &str, selector: &Selector) -> bool {
-    let sort = sort_of(selector);
-    // A kind that the person made up cannot be judged, unless it is delicate.
+    let category = sort_of(selector);
+    // A kind that the person made up cannot be judged, unless it is sensitive.
     let is_known = Schema::of(selector.kind()).is_some() || selector.is_delicate();
     match NEEDS.iter().find(|(listed, _)| *listed == purpose) {
-        Some((_, needs)) => is_known && !needs.split(' ').any(|needed| needed == sort),
-        None => sort == "others",
+        Some((_, needs)) => is_known && !needs.split(' ').any(|needed| needed == category),
+        None => category == "others",
     }
 }
 
@@ -95,7 +96,7 @@ fn is_beyond(purpose: &str, selector: &Selector) -> bool {
 /// person never saw do not count, or a company could ask and withdraw to make a field look
 /// familiar.
 pub(super) fn new_in(tx: &Tx<'_>, ask: &Ask) -> StoreResult<Vec<Selector>> {
-    let mut before = Vec::new();
+    let mut familiar = Vec::new();
     let mut waiting = Vec::new();
     for other in Ask::with(tx, ask.relationship)?
         .into_iter()
@@ -105,32 +106,27 @@ pub(super) fn new_in(tx: &Tx<'_>, ask: &Ask) -> StoreResult<Vec<Selector>> {
             AskState::Open => waiting.push(other),
             AskState::Withdrawn => {}
             _ if Ruled::answered(tx, ask.relationship, Some(other.id))? => {}
-            _ => before.extend(other.selectors().cloned()),
+            _ => familiar.extend(other.selectors().cloned()),
         }
     }
 
     let given = Grant::with(tx, ask.relationship)?
         .into_iter()
         .filter(Grant::is_ours);
-    before.extend(
+    familiar.extend(
         given
             .flat_map(|grant| grant.selectors)
             .map(|lent| lent.selector),
     );
-    if before.is_empty() {
-        before.extend(
-            waiting
-                .iter()
-                .min_by_key(|first| first.at)
-                .unwrap_or(ask)
-                .selectors()
-                .cloned(),
-        );
+
+    if familiar.is_empty() {
+        let first_ask = waiting.iter().min_by_key(|open| open.at).unwrap_or(ask);
+        familiar.extend(first_ask.selectors().cloned());
     }
 
     Ok(ask
         .selectors()
-        .filter(|selector| !before.contains(selector))
+        .filter(|selector| !familiar.contains(selector))
         .cloned()
         .collect())
 }
@@ -138,7 +134,9 @@ pub(super) fn new_in(tx: &Tx<'_>, ask: &Ask) -> StoreResult<Vec<Selector>> {
 /// The warnings about an open incoming ask.
 #[derive(Debug, Default)]
 pub struct Flags {
+    /// What its purpose does not usually need.
     pub beyond_purpose: Vec<Selector>,
+    /// What the peer has not asked for before.
     pub beyond_before: Vec<Selector>,
 }
 

@@ -5,7 +5,7 @@
 use super::{Rule, Ruled, again};
 use crate::{
     model::{
-        id::{AskId, RelationshipId},
+        id::AskId,
         path::Selector,
         refusal::Refusal,
         time::Timestamp,
@@ -26,7 +26,9 @@ use crate::{
 /// A rule as people see it.
 #[derive(Debug)]
 pub struct View {
+    /// The id of its record.
     pub id: String,
+    /// Its conditions.
     pub rule: Rule,
     /// The current petname of its company. A rule that was imported from another home has none, and
     /// never applies.
@@ -38,6 +40,7 @@ pub struct View {
     pub waiting: Vec<(AskId, String)>,
 }
 
+/// What a rule would lend to this peer now.
 fn lendable(tx: &Tx<'_>, peer: &Relationship, rule: &Rule) -> StoreResult<Vec<Selector>> {
     let mut selectors = Vec::new();
     let precedents = again::precedents(tx, peer)?
@@ -52,14 +55,13 @@ fn lendable(tx: &Tx<'_>, peer: &Relationship, rule: &Rule) -> StoreResult<Vec<Se
 }
 
 fn view(tx: &Tx<'_>, id: String, rule: Rule) -> StepResult<View> {
-    let peer = match rule
-        .peer
-        .as_ref()
-        .map(|peer| Relationship::named(tx, peer))
-        .transpose()
-    {
-        Err(StepError::Refused(_)) => None,
-        found => found?.filter(|peer| Some(peer.id.long()) == rule.peer),
+    let peer = match &rule.peer {
+        Some(long_id) => match Relationship::named(tx, long_id) {
+            Ok(peer) => (peer.id.long() == *long_id).then_some(peer),
+            Err(StepError::Refused(_)) => None,
+            Err(error) => return Err(error),
+        },
+        None => None,
     };
 
     let lends = match &peer {
@@ -81,6 +83,7 @@ fn view(tx: &Tx<'_>, id: String, rule: Rule) -> StepResult<View> {
     })
 }
 
+/// The open incoming asks to which a rule applies, each with its peer's petname.
 fn waiting(tx: &Tx<'_>, rule: &Rule) -> StoreResult<Vec<(AskId, String)>> {
     let mut waiting = Vec::new();
     for ask in Ask::all_open(tx)? {
@@ -108,13 +111,8 @@ impl Task for Add {
             return Err(Refusal::EmptyRule {}.into());
         }
 
-        for thing in &rule.things {
-            let rest = ["/*/id", "/id"]
-                .get(thing.matches('/').count())
-                .unwrap_or(&"");
-            format!("{thing}{rest}")
-                .parse::<Selector>()
-                .map_err(|error| Refusal::bad_path(thing, &error))?;
+        for subject in &rule.things {
+            check_subject(subject)?;
         }
 
         let mut company = String::new();
@@ -135,41 +133,58 @@ impl Task for Add {
         }
 
         let id = format!("{:08x}", tx.rng.next_u32());
-        let fields = [
-            (
-                "action",
-                if rule.lends { "lend" } else { "refuse" }.to_owned(),
-            ),
-            ("who", rule.peer.clone().unwrap_or_default()),
-            // The name is stored only so that a search finds the rule.
-            ("name", company),
-            ("purposes", rule.purposes.join(" ")),
-            ("what", rule.things.join(" ")),
-        ];
-
-        for (field, text) in fields.iter().filter(|(_, text)| !text.is_empty()) {
-            let path = format!("rule/{id}/{field}");
-            let value = Value::text(text)
-                .checked()
-                .map_err(|error| Refusal::bad_value(&path, &error))?;
-            record::write(
-                tx,
-                &path.parse().expect("it is a path"),
-                value,
-                SOURCE_TYPED,
-            )?;
-        }
+        write_record(tx, &id, &rule, company)?;
         view(tx, id, rule)
     }
+}
+
+/// Refuses a text that is neither a kind, a record nor a selector.
+fn check_subject(subject: &str) -> Result<(), Refusal> {
+    // A kind or a record is completed to a selector, so that one parser checks all three.
+    let completion = match subject.matches('/').count() {
+        0 => "/*/id",
+        1 => "/id",
+        _ => "",
+    };
+    match format!("{subject}{completion}").parse::<Selector>() {
+        Ok(_) => Ok(()),
+        Err(error) => Err(Refusal::bad_path(subject, &error)),
+    }
+}
+
+/// Stores a rule as the record `rule/<id>`. `company` is the petname of its peer, or empty.
+fn write_record(tx: &mut Tx<'_>, id: &str, rule: &Rule, company: String) -> StepResult<()> {
+    let action = if rule.lends { "lend" } else { "refuse" };
+    let fields = [
+        ("action", action.to_owned()),
+        ("who", rule.peer.clone().unwrap_or_default()),
+        // The name is stored only so that a search finds the rule.
+        ("name", company),
+        ("purposes", rule.purposes.join(" ")),
+        ("what", rule.things.join(" ")),
+    ];
+
+    for (field, text) in fields.iter().filter(|(_, text)| !text.is_empty()) {
+        let path = format!("rule/{id}/{field}");
+        let value = Value::text(text)
+            .checked()
+            .map_err(|error| Refusal::bad_value(&path, &error))?;
+        let path = path.parse().expect("it is a path");
+        record::write(tx, &path, value, SOURCE_TYPED)?;
+    }
+    Ok(())
 }
 
 /// One answer that a rule gave.
 #[derive(Debug)]
 pub struct RuleOutcome {
+    /// The rule's id.
     pub rule: String,
+    /// When it answered.
     pub at: Timestamp,
+    /// The petname of the peer that asked.
     pub peer: String,
-    /// The loan that it made, until the person has kept or revoked it.
+    /// The grant that it made, until the person has accepted or revoked it.
     pub unseen: Option<Grant>,
 }
 
@@ -183,23 +198,22 @@ impl Task for List {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let mut outcomes = Vec::new();
         for (key, Ruled { rule, at, is_seen }) in tx.scan_all(&Key::table(Table::Ruled))? {
-            let peer = Relationship::load(tx, RelationshipId::from_bytes(key.sixteen(0)))?;
-            let unseen = match Ask::find(tx, peer.id, AskId::from_bytes(key.last_id()))?
-                .and_then(|ask| ask.grant)
-            {
+            let peer = Relationship::load(tx, key.relationship_id())?;
+            let ask = Ask::find(tx, peer.id, AskId::from_bytes(key.last_id()))?;
+            let unreviewed = match ask.and_then(|ask| ask.grant) {
                 Some(grant) if !is_seen => Grant::find(tx, peer.id, grant)?,
                 _ => None,
             };
 
-            // A company cannot hide a loan by giving it back or by leaving.
-            let unseen = unseen.filter(|grant| {
+            // A company cannot hide a grant by giving it back or by leaving.
+            let unreviewed = unreviewed.filter(|grant| {
                 grant.given_back || !peer.gets_values() || !grant.live_selectors().is_empty()
             });
             outcomes.push(RuleOutcome {
                 rule,
                 at,
                 peer: peer.petname,
-                unseen,
+                unseen: unreviewed,
             });
         }
 
@@ -213,7 +227,8 @@ impl Task for List {
     }
 }
 
-/// Records that the person has reviewed and kept the grant with this id prefix, which a rule made.
+/// Records that the person has reviewed and accepted the grant with this id prefix, which a rule
+/// made.
 #[derive(Debug)]
 pub struct Seen(pub String);
 
@@ -222,18 +237,12 @@ impl Task for Seen {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         let grant = Grant::named_among(tx, &self.0, Grant::is_ours)?;
-        if let Some(key) = grant
-            .ask
-            .map(|ask| Ruled::prefix(grant.relationship).and(ask.as_bytes()))
-            && let Some(row) = tx.get::<Ruled>(&key)?
-        {
-            tx.put(
-                &key,
-                &Ruled {
-                    is_seen: true,
-                    ..row
-                },
-            );
+        let Some(ask) = grant.ask else { return Ok(()) };
+
+        let key = Ruled::prefix(grant.relationship).and(ask.as_bytes());
+        if let Some(mut row) = tx.get::<Ruled>(&key)? {
+            row.is_seen = true;
+            tx.put(&key, &row);
         }
         Ok(())
     }
@@ -254,7 +263,7 @@ impl Task for Lendable {
                 companies.push((peer.petname, selectors));
             }
         }
-        companies.sort_by(|one, other| one.0.cmp(&other.0));
+        companies.sort_by(|(a, _), (b, _)| a.cmp(b));
         Ok(companies)
     }
 }

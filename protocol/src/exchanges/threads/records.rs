@@ -38,13 +38,8 @@ pub(crate) struct Stored {
 impl Stored {
     fn new(peer: &Relationship, message: Message) -> Self {
         // A number can come twice after a restore, and each relationship has the same numbers.
-        let id = peer
-            .pseudonym(&path(&format!(
-                "{}.{}",
-                message.number,
-                message.at.as_millis()
-            )))
-            .long();
+        let unique_id = format!("{}.{}", message.number, message.at.as_millis());
+        let id = peer.pseudonym(&path(&unique_id)).long();
         Self {
             peer: peer.id,
             message,
@@ -62,6 +57,7 @@ impl Stored {
             .collect())
     }
 
+    /// Its fields as a record.
     pub(crate) fn fields(&self) -> Vec<(&'static str, Value)> {
         let Message {
             at, state, text, ..
@@ -89,8 +85,8 @@ impl Stored {
             .iter()
             .find(|(_, number)| *number == self.message.number)
         {
-            let own = log::own(tx, &Relationship::load(tx, self.peer)?)?.log;
-            log::drop_payload(tx, self.peer.scope(own), *sequence);
+            let own_log = log::own(tx, &Relationship::load(tx, self.peer)?)?.log;
+            log::drop_payload(tx, self.peer.scope(own_log), *sequence);
         }
 
         if !tx.has_any(&Key::messages_of(self.peer))? {
@@ -104,34 +100,30 @@ impl Stored {
         Job::reseal(tx, key.bucket())
     }
 
-    /// Returns `None` if importing an earlier export has made a record of it, which is exported in
-    /// its place.
+    /// Converts it for the export. Returns `None` if importing an earlier export has made a record
+    /// of it, which is exported instead.
     fn exported(self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Option<ExportedRecord>> {
         let record = path(&self.id);
         if record::present(tx, &record.field(FieldName::known("text")))?.is_some() {
             return Ok(None);
         }
 
-        let fields = self
-            .fields()
-            .into_iter()
-            .chain([("with", Value::text(&peer.petname))])
-            .map(|(name, value)| {
-                let name = FieldName::known(name);
-                let source = SOURCE_TYPED.to_owned();
-                (
-                    name.clone(),
-                    FieldView::new(record.field(name).text(), value, 1, self.message.at, source),
-                )
-            });
+        let mut values = self.fields();
+        values.push(("with", Value::text(&peer.petname)));
 
-        let about = about::is_companys(tx)?
-            .then(|| about::word_for(tx, peer.id))
-            .transpose()?;
-        Ok(Some(ExportedRecord {
-            about,
-            ..ExportedRecord::new(record.clone(), fields.collect())
-        }))
+        let mut fields = Vec::new();
+        for (name, value) in values {
+            let name = FieldName::known(name);
+            let path = record.field(name.clone()).text();
+            let view = FieldView::new(path, value, 1, self.message.at, SOURCE_TYPED.to_owned());
+            fields.push((name, view));
+        }
+
+        let mut exported = ExportedRecord::new(record, fields);
+        if about::is_companys(tx)? {
+            exported.about = Some(about::word_for(tx, peer.id)?);
+        }
+        Ok(Some(exported))
     }
 }
 
@@ -169,7 +161,7 @@ pub(crate) fn export(
         let (peer, number) = cursor.split_once(':')?;
         Some((RelationshipId::whole(peer)?, number.parse::<u64>().ok()?))
     });
-    let most = page.limit.min(listing.items.len() + EXPORTED_AT_ONCE);
+    let limit = page.limit.min(listing.items.len() + EXPORTED_AT_ONCE);
     loop {
         let after = last.map(|(peer, number)| Key::message(peer, number));
         let rows = tx.scan::<Message>(
@@ -182,17 +174,17 @@ pub(crate) fn export(
         }
 
         for (key, message) in rows {
-            if listing.items.len() >= most {
-                let place = last
+            if listing.items.len() >= limit {
+                let position = last
                     .map(|(peer, number)| format!("{}:{number}", peer.long()))
                     .unwrap_or_default();
                 return Ok(Listing {
-                    next: Some(format!("{CURSOR}{place}")),
+                    next: Some(format!("{CURSOR}{position}")),
                     ..listing
                 });
             }
 
-            let peer = Relationship::load(tx, RelationshipId::from_bytes(key.sixteen(0)))?;
+            let peer = Relationship::load(tx, key.relationship_id())?;
             last = Some((peer.id, message.number));
             listing
                 .items

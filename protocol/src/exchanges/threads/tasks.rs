@@ -4,7 +4,7 @@ use super::{KIND, Message, MessageState, Thread};
 use crate::{
     model::{
         audit::Deed,
-        id::RelationshipId,
+        id::{LogId, RelationshipId},
         limits::{MESSAGES_SENT_A_DAY, MESSAGES_WAITING_MAX, TEXT_MAX_BYTES},
         refusal::Refusal,
         time::Timestamp,
@@ -22,7 +22,9 @@ use crate::{
 /// Writes to one peer, which also answers what it wrote. The output is the message's number.
 #[derive(Debug)]
 pub struct Write {
+    /// The peer's petname.
     pub peer: String,
+    /// Plain text of at most [`TEXT_MAX_BYTES`], which must not be blank.
     pub text: String,
 }
 
@@ -33,6 +35,7 @@ impl Task for Write {
         if self.peer == EVERYBODY {
             return Err(Refusal::MessageToEverybody {}.into());
         }
+
         let peer = Relationship::paired(tx, &self.peer)?;
         let text = self.text.trim().to_owned();
         audit::note_deed(tx, peer.id, Deed::Wrote);
@@ -40,6 +43,7 @@ impl Task for Write {
             return Err(Refusal::EmptyMessage {}.into());
         }
         Refusal::check_length("text", &text, TEXT_MAX_BYTES)?;
+
         let mut thread = Thread::of(tx, peer.id)?;
         if thread.sent >= MESSAGES_SENT_A_DAY {
             return Err(Refusal::TooManyMessages {
@@ -48,6 +52,7 @@ impl Task for Write {
             }
             .into());
         }
+
         let is_paused = peer.is_doubted();
         let waiting = if is_paused {
             thread.unsent.len()
@@ -76,15 +81,18 @@ impl Task for Write {
         } else {
             thread.send(tx, &peer, &mut message)?;
         }
+
         thread.add(tx, peer.id, &message)?;
         Ok(number)
     }
 }
 
-/// Turns a peer's further messages away, or takes them again. It touches no other kind of entry.
+/// Rejects a peer's further messages, or accepts them again. It affects no other kind of entry.
 #[derive(Debug)]
 pub struct Mute {
+    /// The peer's petname.
     pub peer: String,
+    /// `true` rejects its messages.
     pub is_muted: bool,
 }
 
@@ -94,18 +102,16 @@ impl Task for Mute {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         let peer = Relationship::named(tx, &self.peer)?.id;
-        let thread = Thread::of(tx, peer)?;
-        let awaits_answer = thread.awaits_answer && !self.is_muted;
-        Ok(Thread {
-            is_muted: self.is_muted,
-            awaits_answer,
-            ..thread
+        let mut thread = Thread::of(tx, peer)?;
+        thread.is_muted = self.is_muted;
+        if self.is_muted {
+            thread.awaits_answer = false;
         }
-        .save(tx, peer)?)
+        Ok(thread.save(tx, peer)?)
     }
 }
 
-/// Says that what this peer wrote needs no answer. The peer is not told.
+/// Notes that what this peer wrote needs no answer. The peer is not notified.
 #[derive(Debug)]
 pub struct NeedsNoAnswer(pub String);
 
@@ -114,18 +120,18 @@ impl Task for NeedsNoAnswer {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         let peer = Relationship::named(tx, &self.0)?.id;
-        Ok(Thread {
-            awaits_answer: false,
-            ..Thread::of(tx, peer)?
-        }
-        .save(tx, peer)?)
+        let mut thread = Thread::of(tx, peer)?;
+        thread.awaits_answer = false;
+        Ok(thread.save(tx, peer)?)
     }
 }
 
 /// A page of one thread.
 #[derive(Debug)]
 pub struct ThreadPage {
+    /// Whether the peer wrote last, and waits for an answer.
     pub awaits_answer: bool,
+    /// Whether its messages are rejected.
     pub is_muted: bool,
     /// Newest first. The cursor is a message's number.
     pub messages: Listing<Message>,
@@ -134,8 +140,11 @@ pub struct ThreadPage {
 /// Reads the messages that are older than the number `before`, or else the newest.
 #[derive(Debug)]
 pub struct Show {
+    /// The peer's petname.
     pub peer: String,
+    /// The number of the oldest message of the previous page.
     pub before: Option<u64>,
+    /// The most messages to return.
     pub limit: usize,
 }
 
@@ -146,19 +155,7 @@ impl Task for Show {
         let peer = Relationship::named(tx, &self.peer)?;
         let thread = Thread::of(tx, peer.id)?;
         let evidence = Evidence::of(tx, &peer)?;
-        let own = log::own(tx, &peer)?.log;
-        let state_of_waiting = |number: u64| {
-            let sent = thread.recent.iter().find(|(_, sent)| *sent == number);
-            match sent.map(|(sequence, _)| evidence.of_entry((own, *sequence))) {
-                Some(Delivery::Queued) => MessageState::Waiting,
-                Some(Delivery::Kept) => MessageState::Kept,
-                None if thread.unsent.contains(&number) && peer.state == PeerState::Closed => {
-                    MessageState::NotDelivered
-                }
-                None if thread.unsent.contains(&number) => MessageState::Waiting,
-                _ => MessageState::Delivered,
-            }
-        };
+        let own_log = log::own(tx, &peer)?.log;
 
         let after = self.before.map(|number| Key::message(peer.id, number));
         let rows = tx.scan::<Message>(
@@ -168,15 +165,16 @@ impl Task for Show {
         )?;
         let messages = rows.into_iter().map(|(_, mut message)| {
             if message.state == MessageState::Waiting {
-                message.state = state_of_waiting(message.number);
+                message.state = thread.state_of_waiting(message.number, &peer, &evidence, own_log);
             }
             message
         });
-        let messages = Page {
+        let page = Page {
             limit: self.limit,
             after: None,
-        }
-        .cut(messages, |message| message.number.to_string());
+        };
+        let messages = page.cut(messages, |message| message.number.to_string());
+
         if messages
             .items
             .iter()
@@ -192,14 +190,45 @@ impl Task for Show {
     }
 }
 
+impl Thread {
+    /// How far a message of ours has really come whose stored state is `Waiting`.
+    fn state_of_waiting(
+        &self,
+        number: u64,
+        peer: &Relationship,
+        evidence: &Evidence,
+        own_log: LogId,
+    ) -> MessageState {
+        if let Some((sequence, _)) = self.recent.iter().find(|(_, sent)| *sent == number) {
+            return match evidence.of_entry((own_log, *sequence)) {
+                Delivery::Queued => MessageState::Waiting,
+                Delivery::Kept => MessageState::Kept,
+                _ => MessageState::Delivered,
+            };
+        }
+
+        if !self.unsent.contains(&number) {
+            MessageState::Delivered
+        } else if peer.state == PeerState::Closed {
+            MessageState::NotDelivered
+        } else {
+            MessageState::Waiting
+        }
+    }
+}
+
 /// A thread without its texts.
 #[derive(Debug)]
 pub struct ThreadView {
+    /// The relationship with the peer.
     pub id: RelationshipId,
+    /// The peer's petname.
     pub peer: String,
     /// At a company, whether the customer chose that name.
     pub self_named: bool,
+    /// Whether the peer wrote last, and waits for an answer.
     pub awaits_answer: bool,
+    /// Whether its messages are rejected.
     pub is_muted: bool,
     /// When its newest message came or was written here.
     pub at: Timestamp,
@@ -209,7 +238,9 @@ pub struct ThreadView {
 /// relationship's id.
 #[derive(Debug)]
 pub struct List {
+    /// Whether to list only those that await an answer.
     pub only_awaiting: bool,
+    /// The page to return.
     pub page: Page,
 }
 
@@ -218,7 +249,7 @@ impl Task for List {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Listing<ThreadView>> {
         let after = match self.page.after.as_deref().and_then(RelationshipId::whole) {
-            Some(id) => Thread::of(tx, id)?.place(id),
+            Some(id) => Thread::of(tx, id)?.index_key(id),
             None => None,
         };
         let prefix = if self.only_awaiting {
@@ -234,21 +265,16 @@ impl Task for List {
             let peer = Relationship::load(tx, id)?.petname;
             let thread = Thread::of(tx, id)?;
             let self_named = is_company && Chosen::of(tx, id)?.words().all(|word| word != peer);
-            let Thread {
-                awaits_answer,
-                is_muted,
-                listed,
-                ..
-            } = thread;
-
-            views.extend(listed.map(|(_, at)| ThreadView {
-                id,
-                peer,
-                self_named,
-                awaits_answer,
-                is_muted,
-                at,
-            }));
+            if let Some((_, at)) = thread.listed {
+                views.push(ThreadView {
+                    id,
+                    peer,
+                    self_named,
+                    awaits_answer: thread.awaits_answer,
+                    is_muted: thread.is_muted,
+                    at,
+                });
+            }
         }
         Ok(self.page.cut(views.into_iter(), |view| view.id.long()))
     }

@@ -47,7 +47,9 @@ const BLOCKED_MAX: usize = 1_000;
 pub struct OfferView {
     /// It changes with the offer's content, so it always names what the user saw.
     pub id: OfferId,
+    /// What is offered.
     pub offer: Offer,
+    /// Who offers it.
     pub origin: Origin,
     /// Whether it answers the user's wish. If not, it is a standing offer or was typed in.
     pub is_quote: bool,
@@ -59,18 +61,25 @@ pub struct OfferView {
 /// Who makes an offer.
 #[derive(Clone, Debug)]
 pub enum Origin {
+    /// The user typed it in.
     Typed {
+        /// The seller's name, as the user typed it.
         from: String,
+        /// Whether it is what the user has now.
         is_current: bool,
     },
-    /// A connected company, by its petname.
+    /// A connected company.
     Peer {
+        /// Its petname.
         peer: String,
+        /// What is known of its domain, if it claims one.
         domain: Option<Standing>,
     },
-    /// A stranger. Only a market has checked its domain, and a choice goes to these markets.
+    /// A stranger.
     Market {
+        /// Its domain and key, which only a market has checked.
         seller: Claim,
+        /// The markets to which a choice goes.
         markets: Vec<MarketUrl>,
     },
 }
@@ -88,7 +97,7 @@ impl OfferView {
             .inbox
             .boxes
             .iter()
-            .map(|one| one.market.clone())
+            .map(|address| address.market.clone())
             .collect();
         let offer = signed.offer.clone();
         let origin = Origin::Market { seller, markets };
@@ -110,6 +119,7 @@ fn takes_terms(offer: &Offer, terms: &Set) -> bool {
         || sets::code_of(&terms.clauses).is_some_and(|code| offer.terms.contains(&code))
 }
 
+/// Converts an offer from a board, or a quote that arrived at the market `quoted_at`.
 pub(super) fn from_market(signed: SignedOffer, quoted_at: Option<MarketUrl>) -> Held {
     let hash = signed.hash();
     let SignedOffer {
@@ -136,6 +146,8 @@ pub(super) fn from_market(signed: SignedOffer, quoted_at: Option<MarketUrl>) -> 
     }
 }
 
+/// Converts an offer of a connected company. Its id here is a hash of its content, so that it
+/// always names what the user saw.
 pub(super) fn from_peer(relationship: RelationshipId, offered: Offered) -> Held {
     let shown = first_half(sha256(&[
         b"allod/shown-offer/1",
@@ -208,6 +220,7 @@ impl Held {
             .find(|peer| is_open(peer) && self.is_of(peer)))
     }
 
+    /// Converts it for display. `takes_terms` says whether its seller takes the user's terms.
     pub(super) fn view(self, tx: &Tx<'_>, takes_terms: bool) -> StoreResult<OfferView> {
         let (origin, is_quote) = match self.source {
             Source::Typed { from, is_current } => (Origin::Typed { from, is_current }, false),
@@ -217,10 +230,11 @@ impl Held {
                 ..
             } => {
                 let peer = Relationship::load(tx, relationship)?;
+                let domain = domain::standing(tx, &peer)?;
                 (
                     Origin::Peer {
-                        domain: domain::standing(tx, &peer)?,
                         peer: peer.petname,
+                        domain,
                     },
                     is_quote,
                 )
@@ -230,13 +244,14 @@ impl Held {
                 inbox,
                 is_quote,
                 ..
-            } => (
-                Origin::Market {
-                    seller,
-                    markets: inbox.boxes.into_iter().map(|one| one.market).collect(),
-                },
-                is_quote,
-            ),
+            } => {
+                let markets = inbox
+                    .boxes
+                    .into_iter()
+                    .map(|address| address.market)
+                    .collect();
+                (Origin::Market { seller, markets }, is_quote)
+            }
         };
         Ok(OfferView {
             id: self.id,
@@ -267,21 +282,21 @@ impl Held {
         let were_sent = |copy: &PeerWish| {
             copy.relationship == relationship && are_same(&copy.terms, &terms.clauses)
         };
-        let signs = |one: &Proposal| {
-            one.agreement.is_some() && are_same(&one.body.text().clauses, &terms.clauses)
+        let is_agreement = |proposal: &Proposal| {
+            proposal.agreement.is_some() && are_same(&proposal.body.text().clauses, &terms.clauses)
         };
         Ok(takes_terms(&self.offer, terms)
-            || takes_wish_terms && copies.iter().any(were_sent)
-            || Proposal::with(tx, relationship)?.iter().any(signs))
+            || (takes_wish_terms && copies.iter().any(were_sent))
+            || Proposal::with(tx, relationship)?.iter().any(is_agreement))
     }
 }
 
 /// The named terms, or else the user's default for the purpose.
 pub(super) fn terms_for(tx: &Tx<'_>, named: Option<&str>, purpose: &Purpose) -> StepResult<Set> {
-    named.map_or_else(
-        || sets::default_for(tx, purpose),
-        |name| sets::named(tx, name),
-    )
+    match named {
+        Some(name) => sets::named(tx, name),
+        None => sets::default_for(tx, purpose),
+    }
 }
 
 /// The terms under which the user would lend for a purpose.
@@ -289,6 +304,7 @@ pub(super) fn terms_for(tx: &Tx<'_>, named: Option<&str>, purpose: &Purpose) -> 
 pub struct TermsFor {
     /// The wish's terms, or those that the user names in their place.
     pub named: Option<String>,
+    /// The purpose, which selects the default.
     pub purpose: Purpose,
 }
 
@@ -302,28 +318,29 @@ impl Task for TermsFor {
 
 /// All offers for a wish that the engine has, without those of blocked domains and postdated ones.
 pub(super) fn gathered(tx: &Tx<'_>, wish: &WishRow) -> StoreResult<Vec<Held>> {
-    let mut sent = Following::offers(tx, None)?;
-    sent.retain(|(_, one)| wish.is_open(tx.wall()) && wish.is_met_by(&one.offer));
+    let mut received = Following::offers(tx, None)?;
+    received.retain(|(_, offered)| wish.is_open(tx.wall()) && wish.is_met_by(&offered.offer));
     for copy in PeerWish::copies(tx, &wish.copies)? {
-        sent.extend(
-            copy.quotes
-                .into_iter()
-                .map(|quote| (copy.relationship, quote)),
-        );
-    }
-
-    sent.retain(|(_, one)| !one.offer.is_postdated(tx.wall()));
-    let mut all = Vec::new();
-    let blocked = blocked(tx)?;
-    for held in wish.offers(tx)?.into_iter().chain(
-        sent.into_iter()
-            .map(|(peer, offered)| from_peer(peer, offered)),
-    ) {
-        if !held.is_blocked(tx, &blocked)? {
-            all.push(held);
+        for quote in copy.quotes {
+            received.push((copy.relationship, quote));
         }
     }
-    Ok(all)
+
+    let mut candidates = wish.offers(tx)?;
+    for (peer, offered) in received {
+        if !offered.offer.is_postdated(tx.wall()) {
+            candidates.push(from_peer(peer, offered));
+        }
+    }
+
+    let blocked = blocked(tx)?;
+    let mut offers = Vec::new();
+    for held in candidates {
+        if !held.is_blocked(tx, &blocked)? {
+            offers.push(held);
+        }
+    }
+    Ok(offers)
 }
 
 /// The views of some offers. None takes terms that the user has removed.
@@ -332,18 +349,17 @@ pub(super) fn views(
     wish: Option<&WishRow>,
     offers: Vec<Held>,
 ) -> StepResult<Vec<OfferView>> {
-    let view = |held: Held| {
-        let takes_terms = match terms_for(
-            tx,
-            wish.and_then(|wish| wish.terms.as_deref()),
-            &held.offer.purpose,
-        ) {
+    let named_terms = wish.and_then(|wish| wish.terms.as_deref());
+    let mut views = Vec::new();
+    for held in offers {
+        let takes_terms = match terms_for(tx, named_terms, &held.offer.purpose) {
+            Ok(terms) => held.takes(tx, wish, &terms)?,
             Err(StepError::Refused(_)) => false,
-            terms => held.takes(tx, wish, &terms?)?,
+            Err(error) => return Err(error),
         };
-        Ok(held.view(tx, takes_terms)?)
-    };
-    offers.into_iter().map(view).collect()
+        views.push(held.view(tx, takes_terms)?);
+    }
+    Ok(views)
 }
 
 /// Lists the offers for the wish whose id begins like this, in no order. Expired quotes are among
@@ -363,8 +379,11 @@ impl Task for Offers {
 /// Types an offer in. It gets the wish's category.
 #[derive(Debug)]
 pub struct AddOffer {
+    /// A prefix of the wish's id.
     pub wish: String,
+    /// The seller's name.
     pub from: String,
+    /// What is offered.
     pub offer: Offer,
     /// Whether it is what the user has now. An earlier one then no longer is.
     pub is_current: bool,
@@ -402,25 +421,20 @@ impl Task for AddOffer {
         if is_current {
             for mut held in typed {
                 if let Source::Typed {
-                    is_current: was @ true,
+                    is_current: was_current,
                     ..
                 } = &mut held.source
+                    && *was_current
                 {
-                    *was = false;
+                    *was_current = false;
                     wish.keep(tx, &held);
                 }
             }
         }
 
         let id = OfferId::random(tx.rng);
-        wish.keep(
-            tx,
-            &Held {
-                id,
-                offer,
-                source: Source::Typed { from, is_current },
-            },
-        );
+        let source = Source::Typed { from, is_current };
+        wish.keep(tx, &Held { id, offer, source });
         Ok(id)
     }
 }
@@ -434,26 +448,26 @@ impl Task for RemoveOffer {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let id = |key: &Key| OfferId::from_bytes(key.last_id());
-        let mut fitting = Vec::new();
+        let mut matches = Vec::new();
         for key in tx.keys(&Key::table(Table::WishOffers))? {
-            let fits =
+            let has_prefix =
                 OfferId::beginning(&self.0).is_some() && id(&key).long().starts_with(&self.0);
-            if fits
+            if has_prefix
                 && tx
                     .get::<Held>(&key)?
                     .is_some_and(|held| held.domain().is_none())
             {
-                fitting.push(key);
+                matches.push(key);
             }
         }
 
-        match &fitting[..] {
+        match &matches[..] {
             [] => Err(Refusal::NoSuchOffer { id: self.0 }.into()),
             [key] => {
                 tx.delete(key);
-                Ok((key.sixteen(0).into(), id(key)))
+                Ok((key.first_id().into(), id(key)))
             }
-            _ => Err(Refusal::ambiguous(&self.0, fitting.iter().map(|key| id(key).long())).into()),
+            _ => Err(Refusal::ambiguous(&self.0, matches.iter().map(|key| id(key).long())).into()),
         }
     }
 }
@@ -464,18 +478,19 @@ struct BlockedRow(Vec<String>);
 impl Coded for BlockedRow {}
 
 pub(super) fn blocked(tx: &Tx<'_>) -> StoreResult<Vec<String>> {
-    Ok(tx
-        .get::<BlockedRow>(&Key::meta("blocked"))?
-        .unwrap_or_default()
-        .0)
+    let BlockedRow(domains) = tx.get(&Key::meta("blocked"))?.unwrap_or_default();
+    Ok(domains)
 }
 
 /// Lists or changes the domains whose offers the user does not want to see. The output is the list
 /// afterwards.
 #[derive(Debug)]
 pub enum Blocked {
+    /// Changes nothing.
     List,
+    /// Blocks this domain and all under it.
     Add(String),
+    /// Unblocks this domain.
     Remove(String),
 }
 
@@ -483,9 +498,9 @@ impl Blocked {
     /// Whether a domain is on this list, or lies under one that is.
     #[must_use]
     pub fn covers(list: &[String], domain: &str) -> bool {
-        list.iter().any(|one| {
+        list.iter().any(|blocked_domain| {
             domain
-                .strip_suffix(one)
+                .strip_suffix(blocked_domain)
                 .is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
         })
     }
@@ -501,7 +516,7 @@ impl Task for Blocked {
         };
 
         let domain = read_domain(name).ok_or_else(|| Refusal::BadDomain { name: name.clone() })?;
-        list.retain(|one| *one != domain);
+        list.retain(|blocked_domain| *blocked_domain != domain);
         if matches!(self, Self::Add(_)) {
             if list.len() >= BLOCKED_MAX {
                 return Err(Refusal::TooManyBlocked {

@@ -1,12 +1,13 @@
-//! A choice, from the user's yes to the loan.
+//! A choice, from the user's consent to the grant.
 //!
 //! ```text
 //! AwaitsSeller -> AwaitsTerms -> Lent      and from the first two -> Failed
 //! ```
 //!
 //! A stranger is invited until it has connected with the offer's domain key. Then the seller is
-//! told of the choice, the user's terms are signed, and only then is anything lent. The wish stays
-//! open until that moment, so that the user can choose another offer if this one comes to nothing.
+//! notified of the choice, the user's terms are signed, and only then is anything lent. The wish
+//! stays open until that moment, so that the user can choose another offer if this one comes to
+//! nothing.
 
 use std::time::Duration;
 
@@ -15,7 +16,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{
     compared,
-    plan::{Plan, plan},
+    plan::plan,
     row::{Deal, DealState, Failure, Invited, KEPT, Route, Source, WishRow},
 };
 use crate::{
@@ -75,6 +76,7 @@ pub(crate) trait Means {
         at: &[MarketUrl],
     ) -> StepResult<(InvitationId, Vec<u8>)>;
 
+    /// Makes a grant to the seller, and returns its id.
     fn lend_to(
         &mut self,
         tx: &mut Tx<'_>,
@@ -94,39 +96,31 @@ impl Waiting {
         Ok(tx.get::<Self>(&Key::meta("choices"))?.unwrap_or_default().0)
     }
 
+    /// Adds a wish to the list or removes it, according to whether its choice waits.
     fn note(tx: &mut Tx<'_>, wish: &WishRow) -> StoreResult<()> {
-        let mut all = Self::all(tx)?;
-        all.retain(|id| *id != wish.id);
+        let mut ids = Self::all(tx)?;
+        ids.retain(|id| *id != wish.id);
         if wish.is_waiting() {
-            all.push(wish.id);
+            ids.push(wish.id);
         }
-        tx.put(&Key::meta("choices"), &Self(all));
+        tx.put(&Key::meta("choices"), &Self(ids));
         Ok(())
     }
 }
 
-/// Chooses an offer, and goes as far as is possible now. Returns the seller if it was told, and
+/// Chooses an offer, and goes as far as is possible now. Returns the seller if it was notified, and
 /// whether all is lent.
 pub(crate) fn choose(
     tx: &mut Tx<'_>,
-    means: &mut impl Means,
+    context: &mut impl Means,
     choice: ChooseOffer,
 ) -> StepResult<(Option<RelationshipId>, bool)> {
-    let is_named = choice.only.is_some();
-    let (
-        mut wish,
-        offer,
-        Plan {
-            lends,
-            terms,
-            route,
-            ..
-        },
-    ) = plan(tx, choice)?;
+    let has_named_fields = choice.only.is_some();
+    let (mut wish, offer, plan) = plan(tx, choice)?;
 
-    for path in &lends {
+    for path in &plan.lends {
         let selector = Selector::Field(path.clone());
-        if !is_named && selector.is_delicate() {
+        if !has_named_fields && selector.is_delicate() {
             return Err(Refusal::OfferAsksDelicate {
                 id: offer.id.to_string(),
                 path: path.to_string(),
@@ -137,44 +131,41 @@ pub(crate) fn choose(
         check_lendable(tx, None, &selector)?;
     }
 
-    let at = tx.wall();
-    let state = DealState::AwaitsSeller;
-    let clauses = terms.clauses;
-    let terms = terms.name;
     let deal = Deal {
         offer,
-        at,
-        lends,
-        terms,
-        clauses,
-        route,
-        state,
+        at: tx.wall(),
+        lends: plan.lends,
+        terms: plan.terms.name,
+        clauses: plan.terms.clauses,
+        route: plan.route,
+        state: DealState::AwaitsSeller,
         peer: None,
         invited: None,
         wasted: 0,
     };
     wish.wake_at(tx, deal.waits_until());
     wish.deal = Some(deal);
-    advance(tx, means, &mut wish)?;
+
+    advance(tx, context, &mut wish)?;
     Waiting::note(tx, &wish)?;
     wish.save(tx);
-    Ok((
-        wish.deal.as_ref().and_then(|deal| deal.peer),
-        !wish.is_waiting(),
-    ))
+
+    let seller = wish.deal.as_ref().and_then(|deal| deal.peer);
+    Ok((seller, !wish.is_waiting()))
 }
 
 impl Deal {
-    fn entry(&self, stands: bool) -> Chosen {
-        let offer = if let Source::Peer { id, .. } = self.offer.source {
-            id
-        } else {
-            self.offer.id
+    /// The entry that informs the seller of this choice, or that it has failed.
+    fn entry(&self) -> Chosen {
+        let offer = match self.offer.source {
+            Source::Peer { id, .. } => id,
+            _ => self.offer.id,
         };
+        let stands = !matches!(self.state, DealState::Failed(_));
         Chosen { offer, stands }
     }
 
-    /// The end of the loan. It counts from the user's yes, as the preview said.
+    /// The end of the grant. It counts from the user's consent, as the preview showed.
     fn lends_until(&self) -> Timestamp {
         self.at.after(Duration::from_secs(self.offer.offer.keeps_s))
     }
@@ -189,16 +180,19 @@ impl Deal {
 
     /// The relationship that the user's invitation led to.
     fn invitee(&self, tx: &Tx<'_>) -> StoreResult<Option<Relationship>> {
-        self.invited.as_ref().map_or(
-            Ok(None),
-            |invited| Ok(by_offer::progress(tx, invited.id)?.1),
-        )
+        let Some(invited) = &self.invited else {
+            return Ok(None);
+        };
+        let (_, invitee) = by_offer::progress(tx, invited.id)?;
+        Ok(invitee)
     }
 
+    /// Whether this peer is the seller, or has used the invitation.
     fn is_with(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
-        let is_seller = self
-            .peer
-            .map_or_else(|| self.offer.is_of(peer), |id| id == peer.id);
+        let is_seller = match self.peer {
+            Some(id) => id == peer.id,
+            None => self.offer.is_of(peer),
+        };
         Ok(is_seller
             || self
                 .invitee(tx)?
@@ -206,11 +200,13 @@ impl Deal {
     }
 
     fn seller(&self, tx: &Tx<'_>) -> StoreResult<Option<Relationship>> {
-        self.peer
-            .map_or_else(|| self.offer.seller(tx), |id| Relationship::find(tx, id))
+        match self.peer {
+            Some(id) => Relationship::find(tx, id),
+            None => self.offer.seller(tx),
+        }
     }
 
-    /// Why it may wait no longer.
+    /// Why it may wait no longer. `None` if it may.
     fn lapse(&self, tx: &Tx<'_>) -> StoreResult<Option<Failure>> {
         if self.waits_until() <= tx.wall() {
             return Ok(Some(if self.offer.offer.until <= tx.wall() {
@@ -223,12 +219,13 @@ impl Deal {
             return Ok(Some(Failure::Cancelled));
         }
 
-        // One yes makes one relationship at most, and none if the user was told that it exists
+        // One consent makes one relationship at most, and none if the user was shown that it exists
         // already.
         let invitee = self
             .invitee(tx)?
             .filter(|peer| peer.state != PeerState::Pending);
-        if invitee.is_none() && !self.route.theirs.is_empty() || self.seller(tx)?.is_some() {
+        let awaits_stranger = invitee.is_none() && !self.route.theirs.is_empty();
+        if awaits_stranger || self.seller(tx)?.is_some() {
             return Ok(None);
         }
 
@@ -250,7 +247,7 @@ impl Deal {
     fn invite(
         &mut self,
         tx: &mut Tx<'_>,
-        means: &mut impl Means,
+        context: &mut impl Means,
         wish: IntentId,
     ) -> StepResult<Timestamp> {
         let Source::Market {
@@ -273,21 +270,20 @@ impl Deal {
             let pause = INVITATION_LIFETIME_MAX.min(Duration::from_secs(60 << self.wasted.min(6)));
             let renewal = match invitee {
                 Some(pending) => pending.since.after(PENDING_LIFETIME),
-                None => invited.at.after(if is_open {
-                    INVITATION_LIFETIME_MAX
-                } else {
-                    pause
-                }),
+                None if is_open => invited.at.after(INVITATION_LIFETIME_MAX),
+                None => invited.at.after(pause),
             };
 
             if (invited.at..renewal).contains(&tx.wall()) {
                 return Ok(renewal);
             }
-            self.wasted = self.wasted.saturating_add(u8::from(!is_open));
+            if !is_open {
+                self.wasted = self.wasted.saturating_add(1);
+            }
         }
 
         let (id, invitation) =
-            means.invite_seller(tx, Awaited { seller, wish }, &self.route.theirs)?;
+            context.invite_seller(tx, Awaited { seller, wish }, &self.route.theirs)?;
         let sealed = Choice {
             offer: hash,
             invitation,
@@ -311,52 +307,57 @@ impl Deal {
         let declined = || Refusal::TermsDeclined {
             peer: peer.petname.clone(),
         };
-        let proposal = if let DealState::AwaitsTerms(id) = self.state {
-            Proposal::find(tx, peer.id, id)?.ok_or_else(declined)?
-        } else {
-            let loan = Loan::Unasked {
-                peer: peer.id.long(),
-                purpose: self.offer.offer.purpose.clone(),
-            };
-            let choice = Choose {
-                loan,
-                named: Some(self.terms.clone()),
-                propose: false,
-            }
-            .run(tx)?;
-
-            if !are_same(&choice.mine.clauses, &self.clauses) {
-                return Err(Refusal::NoSuchTerms {
-                    name: self.terms.clone(),
-                }
-                .into());
-            }
-
-            match choice.standing {
-                Standing::BuiltIn => return Ok(Some(agreement::built_in())),
-                Standing::Proposed(known) if known.body.state() != State::Declined => *known,
-                Standing::Proposed(_) | Standing::Unsent { .. } => {
-                    Propose {
-                        peer: peer.id.long(),
-                        terms: choice.mine.name,
-                        until: None,
-                    }
-                    .run(tx)?
-                    .proposal
-                }
-                Standing::Differs | Standing::CannotSign => {
-                    return Err(Refusal::TermsCannotBeSigned {
-                        peer: peer.petname.clone(),
-                    }
-                    .into());
-                }
-            }
+        let proposal = match self.state {
+            DealState::AwaitsTerms(id) => Proposal::find(tx, peer.id, id)?.ok_or_else(declined)?,
+            _ => match self.find_or_propose_terms(tx, peer)? {
+                Some(proposal) => proposal,
+                None => return Ok(Some(agreement::built_in())),
+            },
         };
+
         self.state = DealState::AwaitsTerms(proposal.body.id());
         if proposal.body.state() == State::Declined {
-            Err(declined().into())
-        } else {
-            Ok(proposal.agreement)
+            return Err(declined().into());
+        }
+        Ok(proposal.agreement)
+    }
+
+    /// The proposal of the terms that the user saw, which is made now if none stands. `None` if
+    /// they are the built-in ones, which need no signature.
+    fn find_or_propose_terms(
+        &self,
+        tx: &mut Tx<'_>,
+        peer: &Relationship,
+    ) -> StepResult<Option<Proposal>> {
+        let choose = Choose {
+            loan: Loan::Unasked {
+                peer: peer.id.long(),
+                purpose: self.offer.offer.purpose.clone(),
+            },
+            named: Some(self.terms.clone()),
+            propose: false,
+        };
+        let choice = choose.run(tx)?;
+        if !are_same(&choice.mine.clauses, &self.clauses) {
+            let name = self.terms.clone();
+            return Err(Refusal::NoSuchTerms { name }.into());
+        }
+
+        match choice.standing {
+            Standing::BuiltIn => Ok(None),
+            Standing::Proposed(known) if known.body.state() != State::Declined => Ok(Some(*known)),
+            Standing::Proposed(_) | Standing::Unsent { .. } => {
+                let propose = Propose {
+                    peer: peer.id.long(),
+                    terms: choice.mine.name,
+                    until: None,
+                };
+                Ok(Some(propose.run(tx)?.proposal))
+            }
+            Standing::Differs | Standing::CannotSign => {
+                let peer = peer.petname.clone();
+                Err(Refusal::TermsCannotBeSigned { peer }.into())
+            }
         }
     }
 
@@ -364,7 +365,7 @@ impl Deal {
     fn lend(
         &mut self,
         tx: &mut Tx<'_>,
-        means: &mut impl Means,
+        context: &mut impl Means,
         peer: &Relationship,
     ) -> StepResult<Option<Vec<GrantId>>> {
         let mut grants = Vec::new();
@@ -378,12 +379,14 @@ impl Deal {
         let offer = &self.offer.offer;
         let agreement = Some(agreement);
         let until = Some(self.lends_until());
+        // Computed answers are lent once, and all other fields follow their changes.
         for mode in [Mode::Follow, Mode::Once] {
-            let fits = |path: &&FieldPath| path.record.kind.is_computed() == (mode == Mode::Once);
+            let has_mode =
+                |path: &&FieldPath| path.record.kind.is_computed() == (mode == Mode::Once);
             let selectors: Vec<_> = self
                 .lends
                 .iter()
-                .filter(fits)
+                .filter(has_mode)
                 .cloned()
                 .map(Selector::Field)
                 .collect();
@@ -398,7 +401,7 @@ impl Deal {
                     ask: None,
                     agreement,
                 };
-                grants.push(means.lend_to(tx, peer, terms)?);
+                grants.push(context.lend_to(tx, peer, terms)?);
             }
         }
         Ok(Some(grants))
@@ -406,14 +409,14 @@ impl Deal {
 }
 
 /// Takes a waiting choice as far as it can go. The caller saves the wish.
-fn advance(tx: &mut Tx<'_>, means: &mut impl Means, wish: &mut WishRow) -> StepResult<()> {
+fn advance(tx: &mut Tx<'_>, context: &mut impl Means, wish: &mut WishRow) -> StepResult<()> {
     let Some(deal) = wish.deal.as_mut() else {
         return Ok(());
     };
 
     let Some(peer) = deal.seller(tx)? else {
-        let again = deal.invite(tx, means, wish.id)?;
-        wish.wake_at(tx, again);
+        let retry_at = deal.invite(tx, context, wish.id)?;
+        wish.wake_at(tx, retry_at);
         return Ok(());
     };
 
@@ -426,10 +429,10 @@ fn advance(tx: &mut Tx<'_>, means: &mut impl Means, wish: &mut WishRow) -> StepR
         _ => {}
     }
     if deal.peer.replace(peer.id).is_none() {
-        log::append(tx, &peer, &deal.entry(true), None)?;
+        log::append(tx, &peer, &deal.entry(), None)?;
     }
 
-    if let Some(grants) = deal.lend(tx, means, &peer)? {
+    if let Some(grants) = deal.lend(tx, context, &peer)? {
         deal.state = DealState::Lent(grants);
         watch_event::of_case(tx, &peer, "choice_lent", wish.id);
         wish.end(tx)?;
@@ -437,22 +440,25 @@ fn advance(tx: &mut Tx<'_>, means: &mut impl Means, wish: &mut WishRow) -> StepR
     Ok(())
 }
 
-/// Ends a waiting choice without a loan, and tells a seller who had heard of it. The caller saves
+/// Ends a waiting choice without a grant, and notifies a seller who knew of it. The caller saves
 /// the wish.
-pub(super) fn give_up(tx: &mut Tx<'_>, wish: &mut WishRow, why: Failure) -> StepResult<()> {
+pub(super) fn give_up(
+    tx: &mut Tx<'_>,
+    wish: &mut WishRow,
+    failure_reason: Failure,
+) -> StepResult<()> {
     let Some(deal) = wish.deal.as_mut().filter(|deal| deal.state.is_waiting()) else {
         return Ok(());
     };
 
-    deal.state = DealState::Failed(why);
+    deal.state = DealState::Failed(failure_reason);
     deal.cancel_invitation(tx);
-    let told = Relationship::find_optional(tx, deal.peer)?;
-    if let Some(peer) =
-        told.filter(|peer| matches!(peer.state, PeerState::Paired | PeerState::Restored))
+    if let Some(peer) = Relationship::find_optional(tx, deal.peer)?
+        && matches!(peer.state, PeerState::Paired | PeerState::Restored)
     {
-        unless_too_old(log::append(tx, &peer, &deal.entry(false), None))?;
+        unless_too_old(log::append(tx, &peer, &deal.entry(), None))?;
     }
-    if why != Failure::Cancelled {
+    if failure_reason != Failure::Cancelled {
         watch_event::at_home(tx, "choice_failed", wish.id);
     }
     Ok(Waiting::note(tx, wish)?)
@@ -460,20 +466,22 @@ pub(super) fn give_up(tx: &mut Tx<'_>, wish: &mut WishRow, why: Failure) -> Step
 
 /// Does what is due for a wish: its choice, its end, or its removal. A refusal here would block a
 /// peer's log or a timer, so it ends the choice instead.
-pub(crate) fn tend(tx: &mut Tx<'_>, means: &mut impl Means, id: IntentId) -> StepResult<()> {
+pub(crate) fn tend(tx: &mut Tx<'_>, context: &mut impl Means, id: IntentId) -> StepResult<()> {
     let Some(mut wish) = WishRow::find(tx, id)? else {
         return Ok(());
     };
 
-    let waiting = wish.deal.as_ref().filter(|deal| deal.state.is_waiting());
-    if let Some(why) = waiting.map(|deal| deal.lapse(tx)).transpose()?.flatten() {
-        give_up(tx, &mut wish, why)?;
+    if let Some(deal) = &wish.deal
+        && deal.state.is_waiting()
+        && let Some(failure_reason) = deal.lapse(tx)?
+    {
+        give_up(tx, &mut wish, failure_reason)?;
         wish.save(tx);
     }
 
     if wish.is_waiting() {
         let before = Zeroizing::new(wish.encode());
-        match tx.attempt(|tx| advance(tx, means, &mut wish)) {
+        match tx.attempt(|tx| advance(tx, context, &mut wish)) {
             Ok(()) if Zeroizing::new(wish.encode()) == before => {}
             Ok(()) => {
                 Waiting::note(tx, &wish)?;
@@ -485,12 +493,12 @@ pub(crate) fn tend(tx: &mut Tx<'_>, means: &mut impl Means, id: IntentId) -> Ste
                 };
                 wish = stored;
                 match failure(&refusal) {
-                    Some(why) => give_up(tx, &mut wish, why)?,
+                    Some(failure_reason) => give_up(tx, &mut wish, failure_reason)?,
                     None => wish.wake_at(tx, tx.wall().after(PENDING_LIFETIME)),
                 }
                 wish.save(tx);
             }
-            Err(stop) => return Err(stop),
+            Err(error) => return Err(error),
         }
     }
 
@@ -523,7 +531,8 @@ fn waiting_for(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<IntentId>> 
     for id in Waiting::all(tx)? {
         let deal = WishRow::find(tx, id)?.and_then(|wish| wish.deal);
         let peer = Relationship::find(tx, peer)?;
-        if let Some((deal, peer)) = deal.zip(peer)
+        if let Some(deal) = deal
+            && let Some(peer) = peer
             && deal.is_with(tx, &peer)?
         {
             found.push(id);
@@ -532,12 +541,12 @@ fn waiting_for(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<IntentId>> 
     Ok(found)
 }
 
-/// Has the choices that wait for this peer looked at, since its message may have brought what they
-/// wait for.
+/// Schedules a look at the choices that wait for this peer, since its message may have brought what
+/// they wait for.
 pub(crate) fn heard_from(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
-    waiting_for(tx, peer)?
-        .into_iter()
-        .for_each(|id| tx.note(Note::Wish(id)));
+    for id in waiting_for(tx, peer)? {
+        tx.note(Note::Wish(id));
+    }
     Ok(())
 }
 
@@ -561,18 +570,13 @@ pub(crate) fn restored(tx: &mut Tx<'_>) -> StoreResult<()> {
     Ok(())
 }
 
-/// Tells a seller again what became of the user's choices, since a restore may have lost those
+/// Sends a seller again what became of the user's choices, since a restore may have lost those
 /// entries.
 pub(crate) fn repeat_choices(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
     for deal in WishRow::all(tx)?.into_iter().filter_map(|wish| wish.deal) {
-        // A restored home does not know what it said later.
+        // A restored home does not know what it sent later.
         if deal.peer == Some(peer.id) && peer.state == PeerState::Paired {
-            unless_too_old(log::append(
-                tx,
-                peer,
-                &deal.entry(!matches!(deal.state, DealState::Failed(_))),
-                None,
-            ))?;
+            unless_too_old(log::append(tx, peer, &deal.entry(), None))?;
         }
     }
     Ok(())

@@ -32,7 +32,8 @@ pub(crate) fn add_to_export(
         .items
         .iter()
         .any(|item| item.record.kind.as_str() == KIND);
-    if kind.is_some_and(|kind| kind.as_str() != KIND) || page.next.is_some() && !has_copies {
+    let is_other_kind = kind.is_some_and(|kind| kind.as_str() != KIND);
+    if is_other_kind || (page.next.is_some() && !has_copies) {
         return Ok(());
     }
 
@@ -52,71 +53,58 @@ fn exported(tx: &Tx<'_>, wish: &WishRow) -> StoreResult<ExportedRecord> {
         .expect("an id is a plain name");
     let mut sent_to = Vec::new();
     for (peer, _) in &wish.copies {
-        sent_to.extend(Relationship::find(tx, *peer)?.map(|peer| Scalar::Text(peer.petname)));
+        sent_to.extend(Relationship::find(tx, *peer)?.map(|peer| peer.petname));
     }
 
-    // What the user told a company by name is kept only while that copy is open.
+    // What the user revealed to a company is stored only while that copy is open.
     let copies = PeerWish::copies(tx, &wish.copies)?;
-    let needs = || {
-        wish.published
-            .iter()
-            .chain(copies.iter().map(|copy| &copy.need))
-    };
-    let list = |texts: BTreeSet<String>| {
-        (!texts.is_empty()).then(|| Value::List(texts.into_iter().map(Scalar::Text).collect()))
-    };
-    let said = needs()
-        .map(|need| need.says.clone())
-        .filter(|says| !says.is_empty());
-    let told = needs()
-        .flat_map(|need| &need.tells)
-        .map(|(answer, value)| format!("{}: {value}", answer.path()));
+    let mut descriptions = BTreeSet::new();
+    let mut answers = BTreeSet::new();
+    for need in wish
+        .published
+        .iter()
+        .chain(copies.iter().map(|copy| &copy.need))
+    {
+        if !need.says.is_empty() {
+            descriptions.insert(need.says.clone());
+        }
+        for (answer, value) in &need.tells {
+            answers.insert(format!("{}: {value}", answer.path()));
+        }
+    }
 
-    let fields = [
+    let area = wish.area.as_ref().map(|area| Value::text(area.to_string()));
+    let price = wish.most.as_ref();
+    let price_max = price.map(|price| Value::Scalar(Scalar::Decimal(price.value)));
+    let chosen_name = wish.deal.as_ref().map(|deal| &deal.offer.offer.name);
+    let values = [
         ("item", Some(Value::text(&wish.text))),
-        ("description", list(said.collect())),
-        ("answers", list(told.collect())),
+        ("description", text_list(descriptions)),
+        ("answers", text_list(answers)),
         ("category", Some(Value::text(wish.category.as_str()))),
-        (
-            "area",
-            wish.area.as_ref().map(|area| Value::text(area.to_string())),
-        ),
-        (
-            "price_max",
-            wish.most
-                .as_ref()
-                .map(|most| Value::Scalar(Scalar::Decimal(most.value))),
-        ),
-        (
-            "currency",
-            wish.most.as_ref().map(|most| Value::text(&most.currency)),
-        ),
+        ("area", area),
+        ("price_max", price_max),
+        ("currency", price.map(|price| Value::text(&price.currency))),
         ("open_until", Some(Value::from(wish.until))),
         ("terms", wish.terms.as_ref().map(Value::text)),
         ("ended_at", wish.ended.map(Value::from)),
-        (
-            "sent_to",
-            (!sent_to.is_empty()).then_some(Value::List(sent_to)),
-        ),
-        (
-            "chosen_offer",
-            wish.deal
-                .as_ref()
-                .map(|deal| Value::text(&deal.offer.offer.name)),
-        ),
+        ("sent_to", text_list(sent_to)),
+        ("chosen_offer", chosen_name.map(Value::text)),
     ];
 
-    let view = |(name, value): (&'static str, Option<Value>)| {
+    let mut fields = Vec::new();
+    for (name, value) in values {
+        let Some(value) = value else { continue };
         let name = FieldName::known(name);
-        let source = SOURCE_TYPED.to_owned();
-        Some((
-            name.clone(),
-            FieldView::new(record.field(name).text(), value?, 1, wish.added, source),
-        ))
-    };
+        let path = record.field(name.clone()).text();
+        let view = FieldView::new(path, value, 1, wish.added, SOURCE_TYPED.to_owned());
+        fields.push((name, view));
+    }
+    Ok(ExportedRecord::new(record, fields))
+}
 
-    Ok(ExportedRecord::new(
-        record.clone(),
-        fields.into_iter().filter_map(view).collect(),
-    ))
+/// A list of these texts. `None` if there are none.
+fn text_list(texts: impl IntoIterator<Item = String>) -> Option<Value> {
+    let items: Vec<_> = texts.into_iter().map(Scalar::Text).collect();
+    (!items.is_empty()).then_some(Value::List(items))
 }

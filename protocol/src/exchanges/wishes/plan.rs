@@ -22,10 +22,13 @@ use crate::{
 /// What is lent, under which terms, and how the seller is reached.
 #[derive(Debug)]
 pub struct Plan {
+    /// The fields that would be lent.
     pub lends: Vec<FieldPath>,
+    /// The terms under which they would be lent.
     pub terms: Set,
-    /// It can be false only if nothing is lent.
+    /// Whether the seller takes those terms. It can be false only if nothing is lent.
     pub takes_terms: bool,
+    /// The markets through which the seller would be reached.
     pub route: Route,
 }
 
@@ -38,25 +41,27 @@ impl Task for Preview {
     type Output = Plan;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Plan> {
-        Ok(plan(tx, self.0)?.2)
+        let (_, _, plan) = plan(tx, self.0)?;
+        Ok(plan)
     }
 }
 
-pub(super) fn plan(
-    tx: &mut Tx<'_>,
-    ChooseOffer {
+/// Checks a choice, and works out what it would do. Returns the wish, the chosen offer and the
+/// plan.
+pub(super) fn plan(tx: &mut Tx<'_>, choice: ChooseOffer) -> StepResult<(WishRow, Held, Plan)> {
+    let ChooseOffer {
         wish,
         offer,
         only,
         terms,
         shunned,
-    }: ChooseOffer,
-) -> StepResult<(WishRow, Held, Plan)> {
+    } = choice;
     let wish = WishRow::open(tx, &wish.long())?;
     let held = picked(tx, &wish, offer)?;
     let id = held.id.to_string();
     let offer = &held.offer;
     let named = terms.or_else(|| wish.terms.clone());
+
     if let Source::Typed { from, .. } = held.source {
         return Err(Refusal::OfferIsTyped { from }.into());
     }
@@ -95,33 +100,29 @@ pub(super) fn plan(
         && named.is_none()
         && terms.name == BUILT_IN
     {
-        // As in any loan, what the two have signed comes before the built-in terms.
-        let loan = Loan::Unasked {
-            peer: peer.id.long(),
-            purpose: offer.purpose.clone(),
-        };
-        terms = Choose {
-            loan,
+        // As for any grant, what the two have signed comes before the built-in terms.
+        let choose = Choose {
+            loan: Loan::Unasked {
+                peer: peer.id.long(),
+                purpose: offer.purpose.clone(),
+            },
             named: None,
             propose: false,
-        }
-        .run(tx)?
-        .mine;
+        };
+        terms = choose.run(tx)?.mine;
     }
 
     let route = route(tx, &held, seller.as_ref(), &shunned)?;
-    Ok((
-        wish,
-        held,
-        Plan {
-            lends,
-            terms,
-            takes_terms,
-            route,
-        },
-    ))
+    let plan = Plan {
+        lends,
+        terms,
+        takes_terms,
+        route,
+    };
+    Ok((wish, held, plan))
 }
 
+/// Finds the offer that the user picked. One from a board must suit the wish and be validly signed.
 fn picked(tx: &Tx<'_>, wish: &WishRow, offer: Picked) -> StepResult<Held> {
     let (id, found) = match offer {
         Picked::Held(id) => (
@@ -129,16 +130,17 @@ fn picked(tx: &Tx<'_>, wish: &WishRow, offer: Picked) -> StepResult<Held> {
             gathered(tx, wish)?.into_iter().find(|held| held.id == id),
         ),
         Picked::Board(signed) => {
-            let is_good = wish.is_met_by(&signed.offer)
+            let is_valid = wish.is_met_by(&signed.offer)
                 && !signed.offer.is_postdated(tx.wall())
                 && !Blocked::covers(&compared::blocked(tx)?, &signed.seller.domain)
                 && Post::read(&Post::Offer(signed.clone()).encode()).is_ok();
-            (signed.id(), is_good.then(|| from_market(*signed, None)))
+            (signed.id(), is_valid.then(|| from_market(*signed, None)))
         }
     };
     Ok(found.ok_or_else(|| Refusal::NoSuchOffer { id: id.to_string() })?)
 }
 
+/// The markets through which the seller is reached. There are none if it is connected already.
 fn route(
     tx: &Tx<'_>,
     held: &Held,
@@ -152,27 +154,31 @@ fn route(
         return Ok(Route::default());
     };
 
-    let best = |all: Vec<MarketUrl>| {
-        let others = Vec::from_iter(
-            all.iter()
-                .filter(|market| !shunned.contains(market))
-                .cloned(),
-        );
-        if others.is_empty() { all } else { others }
-    };
-
-    let ours = best(
-        markets::ours(tx)?
-            .into_iter()
-            .map(|market| market.url)
-            .collect(),
-    );
+    let own_markets = markets::ours(tx)?
+        .into_iter()
+        .map(|market| market.url)
+        .collect();
+    let ours = avoid_if_possible(own_markets, shunned);
     if ours.is_empty() {
         return Err(Refusal::NoMarketToUse {}.into());
     }
 
-    Ok(Route {
-        ours,
-        theirs: best(inbox.boxes.iter().map(|one| one.market.clone()).collect()),
-    })
+    let sellers_markets = inbox
+        .boxes
+        .iter()
+        .map(|address| address.market.clone())
+        .collect();
+    let theirs = avoid_if_possible(sellers_markets, shunned);
+    Ok(Route { ours, theirs })
+}
+
+/// The markets that are not `shunned`, or all of them if that leaves none.
+fn avoid_if_possible(markets: Vec<MarketUrl>, shunned: &[MarketUrl]) -> Vec<MarketUrl> {
+    let mut preferred = markets.clone();
+    preferred.retain(|market| !shunned.contains(market));
+    if preferred.is_empty() {
+        markets
+    } else {
+        preferred
+    }
 }

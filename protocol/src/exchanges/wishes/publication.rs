@@ -16,26 +16,33 @@ use crate::{
             MarketAccess, MarketUrl, NamedBy,
         },
         refusal::Refusal,
+        time::Timestamp,
         value::Scalar,
     },
-    peer::{markets, watch_event},
+    peer::{
+        markets::{self, Market},
+        watch_event,
+    },
     step::{
         secret::StoredKey,
         task::Task,
         tx::{StepResult, Tx},
     },
-    wire::post::{Inbox, Post, Wish},
+    wire::post::{Inbox, Need, Post, Seller, Wish},
 };
 
-/// The most quotes that a wish keeps from one market. Each has its own share, so that a liar
-/// displaces no other's.
+/// The most quotes that a wish stores from one market. Each market has its own share, so that a
+/// dishonest one displaces no other's quotes.
 const QUOTES_MAX: usize = 100;
 
-/// Makes a wish's post, for [`Errands`] to hand out. Publishing the same again changes nothing.
+/// Makes a wish's post, for [`Errands`] to list. Publishing the same again changes nothing.
 #[derive(Debug)]
 pub struct Publish {
+    /// A prefix of the wish's id.
     pub wish: String,
+    /// The computed answers to reveal, with their values.
     pub tells: Vec<(ComputedAnswer, Scalar)>,
+    /// The user's public description of the wish.
     pub says: String,
     /// Those of our markets that may have it.
     pub markets: Vec<MarketUrl>,
@@ -46,9 +53,9 @@ impl Task for Publish {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<WishView> {
         let mut wish = WishRow::open(tx, &self.wish)?;
-        let mut ours = markets::ours(tx)?;
-        ours.retain(|market| self.markets.contains(&market.url));
-        if ours.is_empty() {
+        let mut own_markets = markets::ours(tx)?;
+        own_markets.retain(|market| self.markets.contains(&market.url));
+        if own_markets.is_empty() {
             return Err(Refusal::NoMarketToUse {}.into());
         }
 
@@ -56,62 +63,67 @@ impl Task for Publish {
         if let Some(earlier) = wish.published.as_ref()
             && wish.publication.is_some()
         {
-            let is_same = (&earlier.tells, &earlier.says) == (&need.tells, &need.says);
-            return if is_same {
-                view(tx, wish)
-            } else {
-                Err(Refusal::WishIsOut {
-                    id: wish.id.to_string(),
-                }
-                .into())
-            };
+            wish.require_same_need(earlier, &need)?;
+            return view(tx, wish);
         }
 
-        let receiver = XWingSecret::generate(tx.rng);
-        let seed = SecretKey::random(tx.rng);
-        let address = |url: &MarketUrl| BoxAddress {
-            market: url.clone(),
-            name: BoxSecret::at(&seed, url).name(),
-        };
-        let boxes = ours.iter().map(|market| address(&market.url)).collect();
-        let inbox = Inbox {
-            receiver: receiver.public().to_vec(),
-            boxes,
-        };
-
-        let row = |one: markets::Market| BoxRow {
-            market: one.url,
-            proxy: one.proxy,
-            is_posted: false,
-            cursor: None,
-        };
-        wish.publication = Some(Publication {
-            receiver: StoredKey::from_bytes(&receiver.to_bytes()),
-            box_seed: StoredKey::keep(&seed),
-            post: Post::Wish(Wish {
-                need: need.clone(),
-                inbox,
-            })
-            .encode(),
-            boxes: ours.into_iter().map(row).collect(),
-        });
+        wish.publication = Some(Publication::new(tx, need.clone(), own_markets));
         wish.published = Some(need);
         wish.save(tx);
         view(tx, wish)
     }
 }
 
+impl Publication {
+    /// Makes fresh secrets for a wish, and its post with a box at each of these markets.
+    fn new(tx: &mut Tx<'_>, need: Need, markets: Vec<Market>) -> Self {
+        let receiver = XWingSecret::generate(tx.rng);
+        let seed = SecretKey::random(tx.rng);
+
+        let mut addresses = Vec::new();
+        let mut boxes = Vec::new();
+        for market in markets {
+            addresses.push(BoxAddress {
+                market: market.url.clone(),
+                name: BoxSecret::at(&seed, &market.url).name(),
+            });
+            boxes.push(BoxRow {
+                market: market.url,
+                proxy: market.proxy,
+                is_posted: false,
+                cursor: None,
+            });
+        }
+
+        let inbox = Inbox {
+            receiver: receiver.public().to_vec(),
+            boxes: addresses,
+        };
+        Self {
+            receiver: StoredKey::from_bytes(&receiver.to_bytes()),
+            box_seed: StoredKey::keep(&seed),
+            post: Post::Wish(Wish { need, inbox }).encode(),
+            boxes,
+        }
+    }
+}
+
 /// A wish's box at one market.
 #[derive(Clone, Debug)]
 pub struct WishBox {
+    /// The wish that it belongs to.
     pub wish: IntentId,
+    /// The market, and how it is reached.
     pub market: MarketAccess,
+    /// What opens and reads the box.
     pub secret: BoxSecret,
+    /// The board to which the wish is posted.
     pub board: Board,
     /// The wish's bytes, which are the same at every market and every time.
     pub post: Vec<u8>,
     /// How far the box was read.
     pub cursor: Option<String>,
+    /// What is to be done with it.
     pub state: BoxState,
 }
 
@@ -130,9 +142,13 @@ pub enum BoxState {
 /// [`Report::ChoicePosted`].
 #[derive(Clone, Debug)]
 pub struct ChoicePost {
+    /// The wish for which the offer was chosen.
     pub wish: IntentId,
+    /// The seller's market, and how it is reached.
     pub market: MarketAccess,
+    /// The seller's box there.
     pub to: BoxName,
+    /// The sealed choice.
     pub post: Vec<u8>,
 }
 
@@ -145,69 +161,87 @@ impl Task for Errands {
     type Output = (Vec<WishBox>, Vec<ChoicePost>);
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let ours = markets::ours(tx)?;
+        let own_markets = markets::ours(tx)?;
         let mut boxes = Vec::new();
         let mut choices = Vec::new();
         for wish in WishRow::all(tx)? {
-            if let Some((publication, need)) =
-                wish.publication.as_ref().zip(wish.published.as_ref())
-            {
-                boxes.extend(publication.boxes.iter().map(|one| {
-                    let own = ours.iter().find(|market| market.url == one.market);
-                    let proxy = own.map_or(&one.proxy, |market| &market.proxy).clone();
-                    WishBox {
-                        wish: wish.id,
-                        market: MarketAccess {
-                            url: one.market.clone(),
-                            named_by: NamedBy::Us { proxy },
-                        },
-                        secret: BoxSecret::at(&publication.box_seed.key(), &one.market),
-                        board: Board::of(BoardKind::Wishes, need.category, &need.area),
-                        post: publication.post.clone(),
-                        cursor: one.cursor.clone(),
-                        state: match one.is_posted {
-                            _ if own.is_none() || !wish.is_open(tx.wall()) => BoxState::ToClose,
-                            true => BoxState::ToRead,
-                            false => BoxState::ToPost,
-                        },
-                    }
-                }));
-            }
-            if let Some(deal) = &wish.deal
-                && let (Some(invited), Source::Market { inbox, .. }) =
-                    (&deal.invited, &deal.offer.source)
-            {
-                let is_due =
-                    |at: &MarketUrl| deal.route.theirs.contains(at) && !invited.posted.contains(at);
-                choices.extend(
-                    inbox
-                        .boxes
-                        .iter()
-                        .filter(|one| is_due(&one.market))
-                        .map(|one| {
-                            let market = markets::access(&ours, &one.market);
-                            ChoicePost {
-                                wish: wish.id,
-                                market,
-                                to: one.name,
-                                post: invited.post.clone(),
-                            }
-                        }),
-                );
-            }
+            boxes.extend(boxes_of(&wish, &own_markets, tx.wall()));
+            choices.extend(unposted_choices(&wish, &own_markets));
         }
         Ok((boxes, choices))
     }
 }
 
+/// The boxes that a wish has at markets, each with what it needs now.
+fn boxes_of(wish: &WishRow, own_markets: &[Market], now: Timestamp) -> Vec<WishBox> {
+    let (Some(publication), Some(need)) = (&wish.publication, &wish.published) else {
+        return Vec::new();
+    };
+
+    let mut boxes = Vec::new();
+    for row in &publication.boxes {
+        let own_market = own_markets.iter().find(|market| market.url == row.market);
+        let proxy = own_market
+            .map_or(&row.proxy, |market| &market.proxy)
+            .clone();
+        let state = if own_market.is_none() || !wish.is_open(now) {
+            BoxState::ToClose
+        } else if row.is_posted {
+            BoxState::ToRead
+        } else {
+            BoxState::ToPost
+        };
+
+        boxes.push(WishBox {
+            wish: wish.id,
+            market: MarketAccess {
+                url: row.market.clone(),
+                named_by: NamedBy::Us { proxy },
+            },
+            secret: BoxSecret::at(&publication.box_seed.key(), &row.market),
+            board: Board::of(BoardKind::Wishes, need.category, &need.area),
+            post: publication.post.clone(),
+            cursor: row.cursor.clone(),
+            state,
+        });
+    }
+    boxes
+}
+
+/// A wish's choice, once for each of the seller's markets that does not have it yet.
+fn unposted_choices(wish: &WishRow, own_markets: &[Market]) -> Vec<ChoicePost> {
+    let Some(deal) = &wish.deal else {
+        return Vec::new();
+    };
+    let (Some(invited), Source::Market { inbox, .. }) = (&deal.invited, &deal.offer.source) else {
+        return Vec::new();
+    };
+
+    let mut posts = Vec::new();
+    for address in &inbox.boxes {
+        if deal.route.theirs.contains(&address.market) && !invited.posted.contains(&address.market)
+        {
+            posts.push(ChoicePost {
+                wish: wish.id,
+                market: markets::access(own_markets, &address.market),
+                to: address.name,
+                post: invited.post.clone(),
+            });
+        }
+    }
+    posts
+}
+
 /// What a market answered about a wish. A report that comes too late changes nothing.
 #[derive(Debug)]
 pub enum Report {
+    /// The market has the wish and its box.
     Posted(IntentId, MarketUrl),
     /// The market no longer knows the box, so the wish is to be posted again.
     Lost(IntentId, MarketUrl),
+    /// The market has closed the box.
     Closed(IntentId, MarketUrl),
-    /// With the [`Post::id`] of the choice.
+    /// The market has the choice with this [`Post::id`].
     ChoicePosted(IntentId, MarketUrl, [u8; 16]),
 }
 
@@ -233,16 +267,19 @@ impl Task for Report {
             (Self::ChoicePosted(.., post), _) => {
                 let invited = wish.deal.as_mut().and_then(|deal| deal.invited.as_mut());
                 if let Some(invited) = invited
-                    .filter(|one| Post::id(&one.post) == *post && !one.posted.contains(market))
+                    && Post::id(&invited.post) == *post
+                    && !invited.posted.contains(market)
                 {
                     invited.posted.push(market.clone());
                 }
             }
-            (Self::Closed(..), Some(boxes)) => boxes.retain(|one| one.market != *market),
+            (Self::Closed(..), Some(boxes)) => boxes.retain(|row| row.market != *market),
             (_, Some(boxes)) => {
-                for one in boxes.iter_mut().filter(|one| one.market == *market) {
-                    one.is_posted = matches!(self, Self::Posted(..));
-                    one.cursor.take_if(|_| !one.is_posted);
+                for row in boxes.iter_mut().filter(|row| row.market == *market) {
+                    row.is_posted = matches!(self, Self::Posted(..));
+                    if !row.is_posted {
+                        row.cursor = None;
+                    }
                 }
             }
             (_, None) => {}
@@ -255,18 +292,21 @@ impl Task for Report {
     }
 }
 
-/// Keeps the quotes among the posts of a wish's box, and how far it was read. The output is how
+/// Stores the quotes among the posts of a wish's box, and how far it was read. The output is how
 /// many are new.
 ///
 /// Whatever does not open or verify, answers another wish, comes from a blocked domain, has ended,
-/// is postdated or exceeds a limit is dropped. Quotes that have ended or were blocked since make
-/// room.
+/// is postdated or exceeds a limit is dropped. Quotes that have ended or were blocked since are
+/// evicted for new ones.
 #[derive(Debug)]
 pub struct TakeQuotes {
+    /// The wish whose box was read.
     pub wish: IntentId,
+    /// The market of that box.
     pub market: MarketUrl,
     /// A page at most, since each costs two signatures and a decapsulation.
     pub posts: Vec<Vec<u8>>,
+    /// How far the box was read.
     pub cursor: Option<String>,
 }
 
@@ -284,32 +324,32 @@ impl Task for TakeQuotes {
 
         let hash = Post::hash(&publication.post);
         let blocked = compared::blocked(tx)?;
-        let mut kept = wish.offers(tx)?;
-        let mut new = 0;
+        let mut stored = wish.offers(tx)?;
+        let mut new_count = 0;
         let now = tx.wall();
-        let counts = |held: &Held| {
+        let is_live = |held: &Held| {
             now < held.offer.until
                 && held
                     .domain()
-                    .is_some_and(|one| !Blocked::covers(&blocked, one))
+                    .is_some_and(|domain| !Blocked::covers(&blocked, domain))
         };
-        let is_from_here = |held: &Held| matches!(&held.source, Source::Market { quoted_at: Some(at), .. } if *at == self.market);
+        let is_from_here = |held: &Held| held.was_quoted_at(&self.market);
 
         for bytes in &self.posts {
             let Ok(Post::Quote(quote)) = Post::read(bytes) else {
                 continue;
             };
 
-            // Only a market has checked the domain, so a forger's key must not use up the places of
+            // Only a market has checked the domain, so a forger's key must not use up the share of
             // the real one.
-            let is_sellers = |held: &&Held| {
-                let signer = (&quote.seller.domain, quote.seller.key);
-                matches!(&held.source, Source::Market { seller, .. } if (&seller.domain, seller.key) == signer)
-            };
-            let counted = || kept.iter().filter(|held| counts(held));
+            let live = || stored.iter().filter(|held| is_live(held));
+            let from_seller = live()
+                .filter(|held| held.is_signed_by(&quote.seller))
+                .count();
+            let from_market_count = live().filter(|held| is_from_here(held)).count();
             if quote.wish != hash
-                || counted().filter(is_sellers).count() >= QUOTES_PER_SELLER_MAX
-                || counted().filter(|held| is_from_here(held)).count() >= QUOTES_MAX
+                || from_seller >= QUOTES_PER_SELLER_MAX
+                || from_market_count >= QUOTES_MAX
             {
                 continue;
             }
@@ -319,25 +359,26 @@ impl Task for TakeQuotes {
             };
 
             let held = from_market(signed, Some(self.market.clone()));
-            let is_good = held.offer.category == wish.category
-                && counts(&held)
+            let is_valid = held.offer.category == wish.category
+                && is_live(&held)
                 && !held.offer.is_postdated(now);
-            if !is_good || kept.iter().any(|known| known.id == held.id) {
+            if !is_valid || stored.iter().any(|known| known.id == held.id) {
                 continue;
             }
 
-            if kept.iter().filter(|held| is_from_here(held)).count() >= QUOTES_MAX
-                && let Some(spare) = kept
+            if stored.iter().filter(|held| is_from_here(held)).count() >= QUOTES_MAX
+                && let Some(spare) = stored
                     .iter()
-                    .position(|held| is_from_here(held) && !counts(held))
+                    .position(|held| is_from_here(held) && !is_live(held))
             {
-                tx.delete(&wish.offers_key().and(kept.swap_remove(spare).id.as_bytes()));
+                let evicted = stored.swap_remove(spare);
+                tx.delete(&wish.offers_key().and(evicted.id.as_bytes()));
             }
 
             wish.keep(tx, &held);
             watch_event::at_home(tx, "offer_quoted", wish.id);
-            kept.push(held);
-            new += 1;
+            stored.push(held);
+            new_count += 1;
         }
 
         let cursor = self.cursor.filter(|cursor| cursor.len() <= LABEL_MAX_BYTES);
@@ -345,10 +386,23 @@ impl Task for TakeQuotes {
             .publication
             .iter_mut()
             .flat_map(|publication| &mut publication.boxes);
-        if let Some(one) = boxes.find(|one| one.market == self.market && one.cursor != cursor) {
-            one.cursor = cursor;
+        if let Some(row) = boxes.find(|row| row.market == self.market && row.cursor != cursor) {
+            row.cursor = cursor;
             wish.save(tx);
         }
-        Ok(new)
+        Ok(new_count)
+    }
+}
+
+impl Held {
+    fn was_quoted_at(&self, market: &MarketUrl) -> bool {
+        matches!(&self.source, Source::Market { quoted_at: Some(at), .. } if at == market)
+    }
+
+    fn is_signed_by(&self, signer: &Seller) -> bool {
+        let Source::Market { seller, .. } = &self.source else {
+            return false;
+        };
+        seller.domain == signer.domain && seller.key == signer.key
     }
 }

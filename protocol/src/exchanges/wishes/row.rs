@@ -35,7 +35,7 @@ use crate::{
     },
 };
 
-/// How long a wish is kept after its end.
+/// How long a wish is retained after its end.
 pub(super) const KEPT: Duration = Duration::from_secs(90 * 86_400);
 /// The command that lists wishes, which refusals mention.
 const VERB: &str = "intent";
@@ -43,11 +43,13 @@ const VERB: &str = "intent";
 /// A sum of money.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Amount {
+    /// The number of currency units.
     pub value: Decimal,
     /// Three capitals (ISO 4217).
     pub currency: String,
 }
 
+/// The stored row of a person's wish.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct WishRow {
     pub(super) id: IntentId,
@@ -79,6 +81,7 @@ pub(super) struct Publication {
     pub(super) boxes: Vec<BoxRow>,
 }
 
+/// The stored state of a wish's box at one market.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct BoxRow {
     pub(super) market: MarketUrl,
@@ -99,6 +102,7 @@ pub(super) struct Held {
 
 impl Coded for Held {}
 
+/// Where an offer came from.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(super) enum Source {
     Typed {
@@ -142,7 +146,7 @@ pub(super) struct Deal {
     pub(super) clauses: Vec<Clause>,
     pub(super) route: Route,
     pub(super) state: DealState,
-    /// The seller, once it was told of the choice.
+    /// The seller, once it was notified of the choice.
     pub(super) peer: Option<RelationshipId>,
     pub(super) invited: Option<Invited>,
     /// How many invitations were used without leading to a relationship.
@@ -174,6 +178,7 @@ pub enum DealState {
 }
 
 impl DealState {
+    /// Whether the choice has neither led to a grant nor failed.
     #[must_use]
     pub fn is_waiting(&self) -> bool {
         matches!(self, Self::AwaitsSeller | Self::AwaitsTerms(_))
@@ -186,14 +191,16 @@ pub enum Failure {
     /// The user cancelled it, closed the wish or blocked the seller, or the home was restored from
     /// a backup.
     Cancelled,
+    /// The offer expired while the choice waited.
     OfferEnded,
+    /// The seller declined the user's terms.
     TermsDeclined,
     /// The relationship with the seller ended.
     SellerGone,
     /// Something that was to be lent was removed, the user's terms changed, or the seller's program
     /// is too old.
     CannotLend,
-    /// It waited for three days, or for as long as the loan was to last.
+    /// It waited for three days, or for as long as the grant was to last.
     TimedOut,
     /// The seller connected, and then no longer showed the offer's domain key.
     Unproven,
@@ -212,28 +219,30 @@ impl WishRow {
         tx.rows(&Key::table(Table::Wishes))
     }
 
-    pub(super) fn named(tx: &Tx<'_>, beginning: &str) -> StepResult<Self> {
+    /// Finds the one wish whose id has this prefix, and refuses if there is none or several.
+    pub(super) fn named(tx: &Tx<'_>, id_prefix: &str) -> StepResult<Self> {
         let missing = || Refusal::NoSuchCase {
-            id: beginning.to_owned(),
+            id: id_prefix.to_owned(),
             verb: VERB.to_owned(),
         };
         let prefix =
-            Key::table(Table::Wishes).and(&IntentId::beginning(beginning).ok_or_else(missing)?);
-        let mut fitting = tx.scan_all::<Self>(&prefix)?;
-        fitting.retain(|(_, wish)| wish.id.long().starts_with(beginning));
-        if fitting.len() > 1 {
+            Key::table(Table::Wishes).and(&IntentId::beginning(id_prefix).ok_or_else(missing)?);
+        let mut matches = tx.scan_all::<Self>(&prefix)?;
+        matches.retain(|(_, wish)| wish.id.long().starts_with(id_prefix));
+        if matches.len() > 1 {
             return Err(Refusal::ambiguous(
-                beginning,
-                fitting.iter().map(|(_, wish)| wish.id.long()),
+                id_prefix,
+                matches.iter().map(|(_, wish)| wish.id.long()),
             )
             .into());
         }
-        Ok(fitting.pop().ok_or_else(missing)?.1)
+        let (_, wish) = matches.pop().ok_or_else(missing)?;
+        Ok(wish)
     }
 
     /// Like [`Self::named`], but refuses a wish that has ended or whose choice waits.
-    pub(super) fn open(tx: &Tx<'_>, beginning: &str) -> StepResult<Self> {
-        let wish = Self::named(tx, beginning)?;
+    pub(super) fn open(tx: &Tx<'_>, id_prefix: &str) -> StepResult<Self> {
+        let wish = Self::named(tx, id_prefix)?;
         let id = wish.id.to_string();
         if wish.is_waiting() {
             return Err(Refusal::ChoiceWaits { id }.into());
@@ -291,10 +300,10 @@ impl WishRow {
 
     /// Whether an offer is for its category, and can be had in its area.
     pub(super) fn is_met_by(&self, offer: &Offer) -> bool {
-        let is_there = |area: &Area| {
-            offer.areas.is_empty() || offer.areas.iter().any(|one| one.overlaps(area))
+        let is_offered_in = |area: &Area| {
+            offer.areas.is_empty() || offer.areas.iter().any(|offered| offered.overlaps(area))
         };
-        offer.category == self.category && self.area.as_ref().is_none_or(is_there)
+        offer.category == self.category && self.area.as_ref().is_none_or(is_offered_in)
     }
 
     pub(super) fn offers_key(&self) -> Key {
@@ -310,34 +319,47 @@ impl WishRow {
         tx.put(&self.offers_key().and(held.id.as_bytes()), held);
     }
 
-    /// What leaves of it, checked against the limits.
+    /// Refuses to send it out again with other answers or another description.
+    pub(super) fn require_same_need(&self, earlier: &Need, new: &Need) -> Result<(), Refusal> {
+        if earlier.tells != new.tells || earlier.says != new.says {
+            return Err(Refusal::WishIsOut {
+                id: self.id.to_string(),
+            });
+        }
+        Ok(())
+    }
+
+    /// The part of it that leaves this home, checked against the limits.
     pub(super) fn need(
         &self,
         now: Timestamp,
-        mut tells: Vec<(ComputedAnswer, Scalar)>,
-        says: &str,
+        mut answers: Vec<(ComputedAnswer, Scalar)>,
+        description: &str,
     ) -> Result<Need, Refusal> {
         let area = self.area.clone().ok_or(Refusal::WishWithoutArea {})?;
-        let lines: Vec<&str> = says
+
+        let lines: Vec<&str> = description
             .split(char::is_control)
             .filter(|line| !line.is_empty())
             .collect();
-        let says = lines.join(" ").trim().to_owned();
-        Refusal::check_length("text", &says, WISH_SENTENCE_MAX_BYTES)?;
-        tells.sort_by_key(|(answer, _)| *answer);
-        tells.dedup_by_key(|(answer, _)| *answer);
-        let last = self
+        let description = lines.join(" ").trim().to_owned();
+        Refusal::check_length("text", &description, WISH_SENTENCE_MAX_BYTES)?;
+
+        answers.sort_by_key(|(answer, _)| *answer);
+        answers.dedup_by_key(|(answer, _)| *answer);
+
+        let last_moment = self
             .until
             .before(Duration::from_millis(1))
             .min(now.after(WISH_LIFETIME_MAX));
-        let last_day = u16::try_from(last.day()).map_err(|_| Refusal::BadWishEnd {})?;
+        let last_day = u16::try_from(last_moment.day()).map_err(|_| Refusal::BadWishEnd {})?;
 
         let need = Need {
             category: self.category,
             area,
             last_day,
-            tells,
-            says,
+            tells: answers,
+            says: description,
         };
         if need.is_within_limits() {
             Ok(need)

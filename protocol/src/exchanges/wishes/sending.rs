@@ -23,6 +23,7 @@ use crate::{
     wire::{extras::Extras, kind::EntryKind, post::Need},
 };
 
+/// Finds a paired company by name. Refuses in a company's own home.
 fn company(tx: &Tx<'_>, name: &str) -> StepResult<Relationship> {
     if about::is_companys(tx)? {
         return Err(Refusal::OnlyPeopleWish {}.into());
@@ -35,12 +36,16 @@ fn company(tx: &Tx<'_>, name: &str) -> StepResult<Relationship> {
     }
 }
 
-/// Says what would leave of a wish, for markets or for a connected company. It changes nothing.
+/// Shows what would leave of a wish, for markets or for a connected company. It changes nothing.
 #[derive(Debug)]
 pub struct Draft {
+    /// A prefix of the wish's id.
     pub wish: String,
+    /// The company's petname. `None` for markets.
     pub peer: Option<String>,
+    /// The computed answers to reveal, with their values.
     pub tells: Vec<(ComputedAnswer, Scalar)>,
+    /// The description that the reader would get.
     pub says: String,
 }
 
@@ -64,9 +69,13 @@ impl Task for Draft {
 /// whether it has arrived.
 #[derive(Debug)]
 pub struct SendTo {
+    /// A prefix of the wish's id.
     pub wish: String,
+    /// The company's petname.
     pub peer: String,
+    /// The computed answers to reveal, with their values.
     pub tells: Vec<(ComputedAnswer, Scalar)>,
+    /// The description that the company gets.
     pub says: String,
 }
 
@@ -85,15 +94,8 @@ impl Task for SendTo {
             .iter()
             .find(|copy| copy.relationship == peer.id)
         {
-            let is_same = (&copy.need.tells, &copy.need.says) == (&need.tells, &need.says);
-            return if is_same {
-                view(tx, wish)
-            } else {
-                Err(Refusal::WishIsOut {
-                    id: wish.id.to_string(),
-                }
-                .into())
-            };
+            wish.require_same_need(&copy.need, &need)?;
+            return view(tx, wish);
         }
 
         let purpose = Purpose::parse("CustomerCare").expect("it is in the list of purposes");
@@ -110,7 +112,9 @@ impl Task for SendTo {
 /// stops.
 #[derive(Debug)]
 pub struct Follow {
+    /// The company's petname.
     pub peer: String,
+    /// All categories to follow from now on.
     pub categories: Vec<Category>,
 }
 
@@ -132,8 +136,11 @@ impl Task for Follow {
 /// A company that the user follows.
 #[derive(Clone, Debug)]
 pub struct FollowView {
+    /// Its petname.
     pub peer: String,
+    /// The categories that the user follows.
     pub categories: Vec<Category>,
+    /// Its standing offers in them that have not expired.
     pub offers: Vec<OfferView>,
 }
 
@@ -145,29 +152,27 @@ impl Task for Follows {
     type Output = Vec<FollowView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<FollowView>> {
-        let mut all = Vec::new();
-        for one in Following::all_open(tx)?
-            .into_iter()
-            .filter(Following::is_ours)
-        {
-            let offers = Following::offers(tx, Some(one.relationship))?;
-            let offers = views(
-                tx,
-                None,
-                offers
-                    .into_iter()
-                    .map(|(peer, offer)| from_peer(peer, offer))
-                    .collect(),
-            )?;
-            let peer = Relationship::load(tx, one.relationship)?.petname;
-            all.push(FollowView {
+        let mut companies = Vec::new();
+        for following in Following::all_open(tx)? {
+            if !following.is_ours() {
+                continue;
+            }
+
+            let received = Following::offers(tx, Some(following.relationship))?;
+            let held = received
+                .into_iter()
+                .map(|(peer, offer)| from_peer(peer, offer))
+                .collect();
+            let offers = views(tx, None, held)?;
+            let peer = Relationship::load(tx, following.relationship)?.petname;
+            companies.push(FollowView {
                 peer,
-                categories: one.categories,
+                categories: following.categories,
                 offers,
             });
         }
 
-        all.sort_by(|one, other| one.peer.cmp(&other.peer));
-        Ok(all)
+        companies.sort_by(|a, b| a.peer.cmp(&b.peer));
+        Ok(companies)
     }
 }

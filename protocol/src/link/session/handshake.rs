@@ -21,7 +21,7 @@ use crate::{
     wire::session::{PROTOCOL, RESTORE_GENERATION, SessionAnswer, SessionId, SessionRequest},
 };
 
-/// Most unproved sessions of one peer. Two nodes that dial each other at once need two.
+/// Most unauthenticated sessions of one peer. Two nodes that dial each other at once need two.
 const UNPROVED_MAX: usize = 4;
 
 /// Most sessions of one peer. This exceeds a peer's links, and beyond it a peer evicts only its own
@@ -32,13 +32,23 @@ const OF_ONE_PEER_MAX: usize = 8;
 /// would otherwise churn for ever.
 const PLACE_KEPT: Duration = Duration::from_secs(300);
 
-/// How long a caller has for its first message, before the hello of another can evict it.
+/// How long an initiator has for its first message, before the hello of another can evict it.
 const PROVED_WITHIN: Duration = Duration::from_secs(5);
+
+/// Whether a new session counts towards the limit for unconfirmed pairings. One that we initiated
+/// never does.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Pairing {
+    Pending,
+    Confirmed,
+}
 
 /// A hello of ours that waits for its answer.
 #[derive(Debug)]
 pub struct Hello {
+    /// The peer that it was sent to.
     pub relationship: RelationshipId,
+    /// The link over which it was sent.
     pub link: Link,
     session: SessionRef,
     generation: u32,
@@ -53,12 +63,18 @@ impl Hello {
     }
 }
 
-/// `name ‖ responder's route ‖ initiator's route ‖ initiator's role ‖ generation`.
-fn prologue(answerer: RouteId, asker: RouteId, asker_role: Role, generation: u32) -> Vec<u8> {
+/// The handshake's prologue: `name ‖ responder's route ‖ initiator's route ‖ initiator's role ‖
+/// generation`.
+fn prologue(
+    responder: RouteId,
+    initiator: RouteId,
+    initiator_role: Role,
+    generation: u32,
+) -> Vec<u8> {
     let mut bytes = PROTOCOL.to_vec();
-    bytes.extend(answerer.as_bytes());
-    bytes.extend(asker.as_bytes());
-    bytes.push(asker_role.byte());
+    bytes.extend(responder.as_bytes());
+    bytes.extend(initiator.as_bytes());
+    bytes.push(initiator_role.byte());
     bytes.extend(generation.to_le_bytes());
     bytes
 }
@@ -72,7 +88,8 @@ impl Sessions {
         }
     }
 
-    /// Starts a handshake over a link. Returns the request.
+    /// Starts a handshake over a link (`docs/PROTOCOL.md` §8). Returns the encoded request, whose
+    /// answer is expected under `outbound_id`. `None` if the peer's key is unusable.
     pub fn hello(
         &mut self,
         tx: &mut Tx<'_>,
@@ -95,12 +112,11 @@ impl Sessions {
             tx.rng,
         )
         .ok()?;
-        let session = tx.random_bytes();
+
         let session = SessionRef {
-            id: SessionId(session),
+            id: SessionId(tx.random_bytes()),
             link,
         };
-
         let hello = Hello {
             relationship: relationship.id,
             link,
@@ -109,6 +125,7 @@ impl Sessions {
             initiator,
         };
         self.hellos.insert(outbound_id, hello);
+
         let request = SessionRequest::Hello {
             route: keys.their_route,
             generation: keys.generation,
@@ -149,17 +166,25 @@ impl Sessions {
             ..
         } = hello;
         let (keys, _) = initiator.finish(noise).map_err(|_| Misbehaviour::Forged)?;
-        self.insert(session, (relationship, generation, false), keys, running);
+        self.insert(
+            session,
+            relationship,
+            generation,
+            Pairing::Confirmed,
+            keys,
+            running,
+        );
         Ok(session)
     }
 
-    /// Answers a hello, if it proves the relationship's keys.
+    /// Answers a hello if it proves these keys of the relationship, and opens a session that is not
+    /// authenticated yet. `None` also if the session exists, or if a person's node is full.
     pub fn answer_hello(
         &mut self,
         tx: &mut Tx<'_>,
         relationship: &Relationship,
         session: SessionRef,
-        set: &KeySet,
+        key_set: &KeySet,
         noise: &[u8],
     ) -> Option<Vec<u8>> {
         let is_pending = relationship.state == PeerState::Pending;
@@ -175,15 +200,15 @@ impl Sessions {
         }
 
         let prologue = prologue(
-            set.my_route,
-            set.their_route,
+            key_set.my_route,
+            key_set.their_route,
             relationship.side.role().other(),
-            set.generation,
+            key_set.generation,
         );
         let (answer, keys) = session::answer(
             &relationship.agreement(),
             &relationship.their_static,
-            &set.psk.key(),
+            &key_set.psk.key(),
             &prologue,
             noise,
             &[],
@@ -191,9 +216,16 @@ impl Sessions {
         )
         .ok()?;
 
+        let pairing = if is_pending {
+            Pairing::Pending
+        } else {
+            Pairing::Confirmed
+        };
         self.insert(
             session,
-            (relationship.id, set.generation, is_pending),
+            relationship.id,
+            key_set.generation,
+            pairing,
             keys,
             tx.now.running,
         );
@@ -202,10 +234,10 @@ impl Sessions {
 
     /// Whether another peer fits, if necessary by eviction.
     fn has_place(&self, running: Duration) -> bool {
-        let gives_way = |(id, session): (&SessionRef, &Session)| {
+        let is_evictable = |(id, session): (&SessionRef, &Session)| {
             self.is_spare(*id) || !session.keeps_its_place(running)
         };
-        self.live.len() < SESSIONS_MAX || self.live.iter().any(gives_way)
+        self.live.len() < SESSIONS_MAX || self.live.iter().any(is_evictable)
     }
 
     /// Whether this session's peer uses another one.
@@ -215,36 +247,50 @@ impl Sessions {
             .is_some_and(|used| used != id)
     }
 
-    /// Ends one session if `most` of those that count are live. Spare ones go first, and among
-    /// equals the one that was renewed longest ago, since it is the least used.
-    fn make_room(&mut self, most: usize, counts: impl Fn(&Session) -> bool, running: Duration) {
-        let counted = || self.live.iter().filter(|(_, session)| counts(session));
-        let use_of = |(id, session): &(&SessionRef, &Session)| {
-            let is_arriving = !session.proved && running < session.since + PROVED_WITHIN;
-            (
-                !self.is_spare(**id),
-                is_arriving,
-                session.keeps_its_place(running),
-                session.proved,
-                session.renewed,
-            )
-        };
+    /// Ends the least used of the sessions that `counts` selects, if there are `limit` of them.
+    fn make_room(&mut self, limit: usize, counts: impl Fn(&Session) -> bool, running: Duration) {
+        let counted = self.live.iter().filter(|(_, session)| counts(session));
+        if counted.clone().count() < limit {
+            return;
+        }
 
-        if counted().count() >= most
-            && let Some(least_used) = counted().min_by_key(use_of).map(|(id, _)| *id)
-        {
-            self.remove(least_used);
+        let least_used =
+            counted.min_by_key(|(id, session)| self.eviction_rank(**id, session, running));
+        if let Some((&id, _)) = least_used {
+            self.remove(id);
         }
     }
 
+    /// The session with the lowest rank is evicted first. Spare ones go first, and among equals the
+    /// one that was renewed longest ago, since it is the least used.
+    fn eviction_rank(
+        &self,
+        id: SessionRef,
+        session: &Session,
+        running: Duration,
+    ) -> impl Ord + use<> {
+        let is_arriving = !session.proved && running < session.since + PROVED_WITHIN;
+        (
+            !self.is_spare(id),
+            is_arriving,
+            session.keeps_its_place(running),
+            session.proved,
+            session.renewed,
+        )
+    }
+
+    /// Adds a session that is not authenticated yet, and evicts others to stay within the limits.
     fn insert(
         &mut self,
         id: SessionRef,
-        whose: (RelationshipId, u32, bool),
+        relationship: RelationshipId,
+        generation: u32,
+        pairing: Pairing,
         keys: SessionKeys,
         running: Duration,
     ) {
-        let (relationship, generation, is_pending) = whose;
+        let is_pending = pairing == Pairing::Pending;
+
         // An eavesdropper can replay a hello under any session id, but never prove it. Few unproved
         // sessions are kept, and they are evicted first.
         self.make_room(
@@ -260,9 +306,9 @@ impl Sessions {
         if is_pending {
             self.make_room(PENDING_SESSIONS_MAX, |session| session.is_pending, running);
         }
-
         self.make_room(SESSIONS_MAX, |_| true, running);
-        // A peer can't keep its place for longer by greeting again.
+
+        // A peer can't extend its protection from eviction by sending another hello.
         let since = self
             .of(relationship)
             .and_then(|used| self.live.get(&used))
@@ -346,7 +392,12 @@ mod tests {
             id: SessionId([nth; 16]),
             link: Link(number as u64),
         };
-        sessions.insert(id, (peer(number), 0, is_pending), keys, running);
+        let pairing = if is_pending {
+            Pairing::Pending
+        } else {
+            Pairing::Confirmed
+        };
+        sessions.insert(id, peer(number), 0, pairing, keys, running);
         sessions.prove(id, 0);
     }
 

@@ -1,4 +1,5 @@
-//! Chooses the sessions that a full company ends, and seals their dismissals.
+//! Chooses the sessions that a full company ends, and seals their dismissals (`docs/PROTOCOL.md`
+//! §11.1).
 
 use std::{cmp::Reverse, collections::BTreeSet, time::Duration};
 
@@ -15,25 +16,25 @@ use crate::{
     wire::{dismissal::Dismissal, session::SessionRequest},
 };
 
-/// A session without a message for this long is idle. An older peer must be let go well within the
-/// ten seconds below which it counts a connection as brief.
+/// A session without a message for this long is idle. A peer with an older program must be
+/// disconnected well within the ten seconds below which it counts a connection as brief.
 const IDLE_AFTER: Duration = Duration::from_secs(2);
 
 /// What kind of peer a session has. A full company ends sessions in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Guest {
-    /// It returns when it is told to.
+    /// It returns at the time that its dismissal names.
     Visitor,
     /// The same, but a value is read live, which needs a connection.
     ReadLive,
-    /// Its program does not read dismissals. It calls again at once, unless its connection was
+    /// Its program does not read dismissals. It dials again at once, unless its connection was
     /// brief.
     Older,
-    /// It is pairing, and is never let go.
+    /// It is pairing, and is never dismissed.
     Pairing,
 }
 
-/// A session's state in this.
+/// What a session remembers for the choice of whom to dismiss.
 #[derive(Debug, Default)]
 pub(super) struct Leaving {
     /// Our pending request is a dismissal.
@@ -41,6 +42,17 @@ pub(super) struct Leaving {
     /// The kind of its peer as of our message at this time. Whatever changes it causes another
     /// message.
     guest: Option<(Duration, Guest)>,
+}
+
+/// A session that a full company may end.
+struct Candidate {
+    id: SessionRef,
+    peer: RelationshipId,
+    guest: Guest,
+    /// For a peer that reads no dismissals, when its session began. The newest sorts first.
+    newest_first: Option<Reverse<Duration>>,
+    renewed_at: Duration,
+    is_idle: bool,
 }
 
 impl Session {
@@ -65,23 +77,29 @@ impl Sessions {
             .values()
             .filter(|session| session.leaving.is_told)
             .count();
-        staying
-            .saturating_sub(SESSIONS_KEPT)
-            .max(links.saturating_sub(SESSIONS_MAX + ending))
+
+        let surplus_sessions = staying.saturating_sub(SESSIONS_KEPT);
+        let surplus_links = links.saturating_sub(SESSIONS_MAX + ending);
+        surplus_sessions.max(surplus_links)
     }
 
-    /// Leaves each peer two proved sessions, as nodes have that dialled each other. A full company
-    /// does this before it sends anybody away.
+    /// Leaves each peer two authenticated sessions, as nodes have that dialled each other. A full
+    /// company does this before it dismisses anybody.
     pub(crate) fn drop_spares(&mut self) {
-        let mut has_spare = BTreeSet::new();
-        let spares = self
-            .live
-            .iter()
-            .filter(|(id, session)| session.proved && self.is_spare(**id));
-        let further = spares.filter(|(_, session)| !has_spare.insert(session.relationship));
-        Vec::from_iter(further.map(|(id, _)| *id))
-            .into_iter()
-            .for_each(|id| self.remove(id));
+        let mut peers_with_spare = BTreeSet::new();
+        let mut excess = Vec::new();
+        for (id, session) in &self.live {
+            if session.proved && self.is_spare(*id) {
+                let is_first_spare = peers_with_spare.insert(session.relationship);
+                if !is_first_spare {
+                    excess.push(*id);
+                }
+            }
+        }
+
+        for id in excess {
+            self.remove(id);
+        }
     }
 
     /// The surplus sessions that can end now. The others have to become idle first.
@@ -92,41 +110,41 @@ impl Sessions {
         &mut self,
         surplus: usize,
         running: Duration,
-        guest_of: impl Fn(RelationshipId) -> StoreResult<Guest>,
+        classify: impl Fn(RelationshipId) -> StoreResult<Guest>,
     ) -> StoreResult<Vec<(SessionRef, RelationshipId, Guest)>> {
-        let mut all = Vec::new();
-        for (peer, id) in &self.newest {
-            let Some(session) = self
-                .live
-                .get_mut(id)
-                .filter(|session| session.stays() && !session.resuming)
-            else {
+        let mut candidates = Vec::new();
+        for (&peer, &id) in &self.newest {
+            let Some(session) = self.live.get_mut(&id) else {
                 continue;
             };
+            if !session.stays() || session.resuming {
+                continue;
+            }
 
             let guest = match session.leaving.guest {
-                Some((at, guest)) if at == session.renewed => guest,
-                _ => {
-                    session
-                        .leaving
-                        .guest
-                        .insert((session.renewed, guest_of(*peer)?))
-                        .1
-                }
+                Some((at, cached)) if at == session.renewed => cached,
+                _ => classify(peer)?,
             };
-            let came = (guest == Guest::Older).then_some(Reverse(session.since));
+            session.leaving.guest = Some((session.renewed, guest));
+
             let is_idle =
                 !session.under_way && !session.wanted && running >= session.renewed + IDLE_AFTER;
-            all.push((
-                (guest, came, session.renewed),
-                (is_idle && guest != Guest::Pairing).then_some((*id, *peer)),
-            ));
+            candidates.push(Candidate {
+                id,
+                peer,
+                guest,
+                newest_first: (guest == Guest::Older).then_some(Reverse(session.since)),
+                renewed_at: session.renewed,
+                is_idle,
+            });
         }
 
-        all.sort_by_key(|(rank, _)| *rank);
-        let first = all.into_iter().take(surplus);
-        Ok(first
-            .filter_map(|((guest, ..), idle)| idle.map(|(id, peer)| (id, peer, guest)))
+        candidates.sort_by_key(|session| (session.guest, session.newest_first, session.renewed_at));
+        Ok(candidates
+            .into_iter()
+            .take(surplus)
+            .filter(|session| session.is_idle && session.guest != Guest::Pairing)
+            .map(|session| (session.id, session.peer, session.guest))
             .collect())
     }
 
@@ -144,26 +162,24 @@ impl Sessions {
         session.under_way = true;
         session.leaving.is_told = true;
         self.requests.insert(outbound_id, (id, counter));
-        let sealed =
-            session
-                .keys
-                .seal_message(counter, MessageKind::Request, &dismissal.to_bytes(), tx.rng);
 
-        Some(
-            SessionRequest::Sealed {
-                session: id.id,
-                counter,
-                sealed,
-            }
-            .encode(),
-        )
+        let plain = dismissal.to_bytes();
+        let sealed = session
+            .keys
+            .seal_message(counter, MessageKind::Request, &plain, tx.rng);
+        let request = SessionRequest::Sealed {
+            session: id.id,
+            counter,
+            sealed,
+        };
+        Some(request.encode())
     }
 
     /// Called after an answer. Returns the peer if that answered a dismissal, and neither side has
-    /// more to say.
+    /// more to send.
     pub(crate) fn take_leaving(&mut self, id: SessionRef) -> Option<RelationshipId> {
         let session = self.live.get_mut(&id)?;
-        (std::mem::take(&mut session.leaving.is_told) && !session.wanted)
-            .then_some(session.relationship)
+        let was_dismissed = std::mem::take(&mut session.leaving.is_told);
+        (was_dismissed && !session.wanted).then_some(session.relationship)
     }
 }

@@ -2,7 +2,7 @@
 //! nobody.
 //!
 //! The asker chooses the name, what is lent, the message and the corrections, so each clue says
-//! whether it is only their own word. A clue never links or includes a record. It only leads to a
+//! whether it is only their own claim. A clue never links or includes a record. It only leads to a
 //! guess that the company decides about.
 
 use super::holdings::{self, Holding};
@@ -16,7 +16,7 @@ use crate::{
     },
 };
 
-/// Most clues from each side. Each costs a search.
+/// Most clues from the company, and most from the asker. Each costs a search.
 const CLUES_MAX: usize = 24;
 /// No name, number or address is longer.
 const CLUE_MAX_BYTES: usize = 256;
@@ -24,10 +24,15 @@ const CLUE_MAX_BYTES: usize = 256;
 /// What a clue is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Sort {
+    /// A customer number, an account, or a number in the request's text.
     Number,
+    /// An email address.
     Email,
+    /// A phone number.
     Phone,
+    /// A person's name.
     Name,
+    /// A postcode.
     Postcode,
 }
 
@@ -36,8 +41,29 @@ pub enum Sort {
 pub struct Clue {
     /// Whether it comes from the asker alone.
     pub is_own_word: bool,
+    /// What the text is.
     pub sort: Sort,
+    /// The text to search for, of at most 256 bytes.
     pub text: String,
+}
+
+impl Clue {
+    /// A clue that comes from the asker alone.
+    fn claimed(kind: Sort, text: &str) -> Self {
+        Self {
+            is_own_word: true,
+            sort: kind,
+            text: text.trim().to_owned(),
+        }
+    }
+
+    /// A clue that comes from the company.
+    fn known(kind: Sort, text: &str) -> Self {
+        Self {
+            is_own_word: false,
+            ..Self::claimed(kind, text)
+        }
+    }
 }
 
 /// What is known of the asker of one request.
@@ -65,134 +91,142 @@ impl Task for Gather {
         }
 
         let peer = Relationship::load(tx, request.relationship)?;
-        let chosen = Chosen::of(tx, peer.id)?;
-        let clues = takes_records(request.body.right)
-            .then(|| gather(tx, &peer, &chosen, &request))
-            .transpose()?;
+        let labels = Chosen::of(tx, peer.id)?;
+        let clues = if takes_records(request.body.right) {
+            Some(gather(tx, &peer, &labels, &request)?)
+        } else {
+            None
+        };
         Ok(Clues {
-            chosen,
+            chosen: labels,
             paths: request.body.paths,
             clues,
         })
     }
 }
 
-/// Whether the answer hands over or erases all records about the asker.
+/// Whether the answer discloses or erases all records about the asker.
 pub(super) fn takes_records(right: Right) -> bool {
     right.brings_records() || right == Right::Erase
 }
 
+/// Collects the clues from all sources, sorted and without repeats. Those of the company come
+/// first.
 fn gather(
     tx: &Tx<'_>,
     peer: &Relationship,
-    chosen: &Chosen,
+    labels: &Chosen,
     request: &Request,
 ) -> StepResult<Vec<Clue>> {
-    let clue = |is_own_word, sort, text: &str| Clue {
-        is_own_word,
-        sort,
-        text: text.trim().to_owned(),
-    };
-    let mut all = vec![clue(true, Sort::Name, &peer.their_profile.name)];
-    for number in chosen.customer.iter().chain(&chosen.account) {
-        // Beside a customer number, the account is a login that the customer may have chosen.
-        let is_own_word = chosen
-            .customer
-            .as_ref()
-            .is_some_and(|customer| customer != number);
-        all.push(clue(
-            is_own_word,
-            if number.contains('@') {
-                Sort::Email
-            } else {
-                Sort::Number
-            },
-            number,
-        ));
-    }
+    let mut clues = vec![Clue::claimed(Sort::Name, &peer.their_profile.name)];
+    clues.extend(clues_in_labels(labels));
+    clues.extend(clues_in_text(&request.body.text));
 
-    all.extend(chosen.name.iter().map(|name| clue(false, Sort::Name, name)));
-    // What the customer had corrected stands in the company's record, and is still only their word.
-    let corrections = Request::with(tx, peer.id)?
-        .into_iter()
-        .filter(|one| one.body.right == Right::Rectify);
-    let tallies = corrections
-        .filter_map(|one| one.outcome)
-        .flat_map(|outcome| outcome.done);
-    let corrected: Vec<FieldName> = tallies.flat_map(|tally| tally.fields).collect();
-    for card in holdings::own(tx, peer)?
-        .iter()
-        .filter(|one| one.record.kind.as_str() == "contact")
-    {
-        all.extend(of_card(card, |field| corrected.contains(field)));
-    }
-
-    for (_, copies) in holdings::lent(tx, peer)? {
-        let cards = copies
-            .iter()
-            .filter(|one| one.record.to_string() == "contact/me");
-        all.extend(cards.flat_map(|card| of_card(card, |_| true)));
-    }
-
-    for word in request
-        .body
-        .text
-        .split_whitespace()
-        .map(|word| word.trim_matches(|end: char| !end.is_alphanumeric()))
-    {
-        if word.contains('@') {
-            all.push(clue(true, Sort::Email, word));
-        } else if word.bytes().filter(u8::is_ascii_digit).count() > 2 {
-            all.push(clue(true, Sort::Number, word));
+    // What the customer had corrected stands in the company's record, and is still only their
+    // claim.
+    let corrected = corrected_fields(tx, peer)?;
+    for holding in holdings::own(tx, peer)? {
+        if holding.record.kind.as_str() == "contact" {
+            clues.extend(of_card(&holding, |field| corrected.contains(field)));
         }
     }
 
-    all.retain(|one| (1..=CLUE_MAX_BYTES).contains(&one.text.len()));
-    all.sort();
-    all.dedup();
-    Ok(all
+    for (_, copies) in holdings::lent(tx, peer)? {
+        for copy in copies {
+            if copy.record.to_string() == "contact/me" {
+                clues.extend(of_card(&copy, |_| true));
+            }
+        }
+    }
+
+    clues.retain(|clue| (1..=CLUE_MAX_BYTES).contains(&clue.text.len()));
+    clues.sort();
+    clues.dedup();
+    Ok(clues
         .chunk_by(|one, next| one.is_own_word == next.is_own_word)
-        .flat_map(first)
+        .flat_map(|same_source| same_source.iter().take(CLUES_MAX).cloned())
         .collect())
 }
 
-fn first(clues: &[Clue]) -> Vec<Clue> {
-    clues[..clues.len().min(CLUES_MAX)].to_vec()
+fn clues_in_labels(labels: &Chosen) -> Vec<Clue> {
+    let mut clues = Vec::new();
+    for number in labels.customer.iter().chain(&labels.account) {
+        let kind = if number.contains('@') {
+            Sort::Email
+        } else {
+            Sort::Number
+        };
+        // Beside a customer number, the account is a login that the customer may have chosen.
+        let is_login = labels
+            .customer
+            .as_ref()
+            .is_some_and(|customer| customer != number);
+        clues.push(if is_login {
+            Clue::claimed(kind, number)
+        } else {
+            Clue::known(kind, number)
+        });
+    }
+
+    if let Some(name) = &labels.name {
+        clues.push(Clue::known(Sort::Name, name));
+    }
+    clues
 }
 
-fn of_card(card: &Holding, is_hers: impl Fn(&FieldName) -> bool) -> Vec<Clue> {
+/// The email addresses and the numbers of three or more digits in a request's text.
+fn clues_in_text(text: &str) -> Vec<Clue> {
     let mut clues = Vec::new();
-    let mut split = Clue {
-        is_own_word: false,
-        sort: Sort::Name,
-        text: String::new(),
-    };
+    for word in text.split_whitespace() {
+        let word = word.trim_matches(|end: char| !end.is_alphanumeric());
+        if word.contains('@') {
+            clues.push(Clue::claimed(Sort::Email, word));
+        } else if word.bytes().filter(u8::is_ascii_digit).count() > 2 {
+            clues.push(Clue::claimed(Sort::Number, word));
+        }
+    }
+    clues
+}
+
+/// The names of the fields that were corrected at this customer's request.
+fn corrected_fields(tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<FieldName>> {
+    Ok(Request::with(tx, peer.id)?
+        .into_iter()
+        .filter(|request| request.body.right == Right::Rectify)
+        .filter_map(|request| request.outcome)
+        .flat_map(|outcome| outcome.done)
+        .flat_map(|tally| tally.fields)
+        .collect())
+}
+
+/// The clues in a contact card. Its given and family names are joined into one.
+fn of_card(card: &Holding, is_claimed: impl Fn(&FieldName) -> bool) -> Vec<Clue> {
+    let mut clues = Vec::new();
+    let mut full_name = Clue::known(Sort::Name, "");
     for (field, value) in &card.fields {
-        let is_own_word = is_hers(field);
         let text = value.to_string();
-        let sort = match field
+        let unnumbered = field
             .as_str()
-            .trim_end_matches(|last: char| last.is_ascii_digit() || last == '_')
-        {
+            .trim_end_matches(|last: char| last.is_ascii_digit() || last == '_');
+        let kind = match unnumbered {
             "email" => Sort::Email,
             "phone" => Sort::Phone,
             "name" => Sort::Name,
             "postcode" => Sort::Postcode,
             "given_name" | "family_name" => {
-                split.is_own_word |= is_own_word;
-                split.text = format!("{} {text}", split.text);
+                full_name.is_own_word |= is_claimed(field);
+                full_name.text = format!("{} {text}", full_name.text);
                 continue;
             }
             _ => continue,
         };
-
         clues.push(Clue {
-            is_own_word,
-            sort,
+            is_own_word: is_claimed(field),
+            sort: kind,
             text,
         });
     }
 
-    clues.push(split);
+    clues.push(full_name);
     clues
 }

@@ -20,7 +20,7 @@ use crate::{
     record::{self, RecordRow},
     sharing::{grant::Grant, reading},
     step::{
-        command::{Direction, Mode, Page},
+        command::{Direction, EntryView, Mode, Page},
         store::{StoreFault, StoreResult},
         table::Key,
         tx::{StepResult, Tx},
@@ -30,12 +30,21 @@ use crate::{
 const LINES_PER_RECORD: usize = 100;
 const LINE_MAX_CHARS: usize = 500;
 
+/// Some or all fields of one record that a company holds about a person.
 pub(super) struct Holding {
     pub(super) record: RecordPath,
     pub(super) fields: Vec<(FieldName, Value)>,
 }
 
 impl Holding {
+    /// Whether a path of a request names any of its fields.
+    pub(super) fn has_path(&self, path: &str) -> bool {
+        let kind = self.record.kind.as_str();
+        let id = self.record.id.as_str();
+        self.names()
+            .any(|field| names(path, kind, id, field.as_str()))
+    }
+
     /// Takes out the fields that one of these paths names.
     pub(super) fn take(&mut self, paths: &[String]) -> Self {
         let kind = self.record.kind.as_str();
@@ -59,6 +68,8 @@ impl Holding {
         self.fields.iter().map(|(name, _)| name)
     }
 
+    /// Removes the fields that the company concluded, together with those that state their
+    /// criteria.
     pub(super) fn drop_conclusions(&mut self) {
         let concluded: Vec<String> = self
             .names()
@@ -66,30 +77,29 @@ impl Holding {
             .map(str::to_owned)
             .collect();
         self.fields.retain(|(name, _)| {
-            !concluded
-                .iter()
-                .any(|one| one == name.as_str().trim_end_matches(CONCLUDED))
+            let base = name.as_str().trim_end_matches(CONCLUDED);
+            !concluded.iter().any(|conclusion| conclusion == base)
         });
     }
 
     /// Blanks criteria from when the record was about another peer. Their field stays, since it
     /// marks a conclusion.
     pub(super) fn blank_anothers_criteria(&mut self, tx: &Tx<'_>) -> StoreResult<()> {
-        for (name, value) in self
-            .fields
-            .iter_mut()
-            .filter(|(name, _)| name.as_str().ends_with(CONCLUDED))
-        {
-            let anothers = record::last_about_another(tx, &self.record)?;
-            if record::present(tx, &self.record.field(name.clone()))?
-                .is_some_and(|one| one.version <= anothers)
-            {
+        for (name, value) in &mut self.fields {
+            if !name.as_str().ends_with(CONCLUDED) {
+                continue;
+            }
+
+            let last_foreign_version = record::last_about_another(tx, &self.record)?;
+            let current = record::present(tx, &self.record.field(name.clone()))?;
+            if current.is_some_and(|field| field.version <= last_foreign_version) {
                 *value = Value::text("?");
             }
         }
         Ok(())
     }
 
+    /// Converts each field to an item of an answer.
     pub(super) fn items(self, pseudonym: Option<Pseudonym>) -> impl Iterator<Item = Item> {
         self.fields.into_iter().map(move |(name, value)| Item {
             path: self.record.field(name),
@@ -101,86 +111,80 @@ impl Holding {
 
 /// The company's own records about a person.
 pub(super) fn own(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Holding>> {
-    let mut all = Vec::new();
+    let mut records = Vec::new();
     for key in tx.keys(&Key::all_among(peer.id))? {
         let row: RecordRow = tx
-            .packed(&Key::record(key.number(16).to_be_bytes(), key.sixteen(24)))?
+            .packed(&key.indexed_record_key())?
             .ok_or_else(|| StoreFault::damaged("a record about somebody is missing"))?;
+
         let mut fields = Vec::new();
         for field in &row.fields {
-            fields.extend(
-                record::present_in(tx, &row, &field.name)?
-                    .map(|one| (field.name.clone(), one.value)),
-            );
+            if let Some(current) = record::present_in(tx, &row, &field.name)? {
+                fields.push((field.name.clone(), current.value));
+            }
         }
-
-        all.push(Holding {
-            record: RecordPath {
-                kind: row.kind,
-                id: row.id,
-            },
+        records.push(Holding {
+            record: row.path(),
             fields,
         });
     }
 
-    all.sort_by(|one, other| one.record.cmp(&other.record));
-    Ok(all)
+    records.sort_by(|one, other| one.record.cmp(&other.record));
+    Ok(records)
 }
 
 /// The customer's quote requests, what they follow and chose, and the messages, each in the form of
 /// a record.
 pub(super) fn shopping(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<(Personal, Holding)>> {
-    let with_form = |one: Personal| {
-        let (kind, id) = one.name();
-        let fields = one.fields();
-        (
-            one,
-            Holding {
-                record: made(kind, &id),
-                fields,
-            },
-        )
-    };
-    Ok(Personal::of(tx, peer)?.into_iter().map(with_form).collect())
+    let mut records = Vec::new();
+    for personal in Personal::of(tx, peer)? {
+        let (kind, id) = personal.name();
+        let holding = Holding {
+            record: made(kind, &id),
+            fields: personal.fields(),
+        };
+        records.push((personal, holding));
+    }
+    Ok(records)
 }
 
-/// Each loan from the person with its stored copies, even if its lease has run out.
+/// Each grant from the person with its stored copies, even if its lease has run out.
 pub(super) fn lent(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<(Grant, Vec<Holding>)>> {
-    let mut loans = Vec::new();
+    let mut grants = Vec::new();
     for grant in Grant::open_with(tx, peer.id)? {
-        if grant.direction != Direction::Held || grant.mode == Mode::Give {
-            continue;
+        if grant.direction == Direction::Held && grant.mode != Mode::Give {
+            let copies = load_copies(tx, &grant)?;
+            grants.push((grant, copies));
         }
+    }
+    Ok(grants)
+}
 
-        let mut records: BTreeMap<RecordPath, Vec<(FieldName, Value)>> = BTreeMap::new();
-        for place in grant.live_selectors() {
-            let selector = grant.selector(place);
-            for key in tx.keys(&Key::cells_of(grant.scoped(), place))? {
-                let pseudonym = Pseudonym::from_bytes(key.sixteen(18));
-                let (record, pseudonym) = match selector {
-                    Selector::Field(path) => (path.record.clone(), None),
-                    Selector::Column { kind, .. } => {
-                        (made(kind.as_str(), &pseudonym.long()), Some(pseudonym))
-                    }
-                };
-                if let Some(value) = reading::stored_value(tx, &grant, place, pseudonym)? {
-                    records
-                        .entry(record)
-                        .or_default()
-                        .push((selector.field().clone(), value));
+/// The stored values of a held grant, by record. The records of a column are named by their
+/// pseudonyms.
+fn load_copies(tx: &Tx<'_>, grant: &Grant) -> StoreResult<Vec<Holding>> {
+    let mut records: BTreeMap<RecordPath, Vec<(FieldName, Value)>> = BTreeMap::new();
+    for index in grant.live_selectors() {
+        let selector = grant.selector(index);
+        for key in tx.keys(&Key::cells_of(grant.scoped(), index))? {
+            let pseudonym = key.cell_pseudonym();
+            let (record, pseudonym) = match selector {
+                Selector::Field(path) => (path.record.clone(), None),
+                Selector::Column { kind, .. } => {
+                    (made(kind.as_str(), &pseudonym.long()), Some(pseudonym))
                 }
+            };
+
+            if let Some(value) = reading::stored_value(tx, grant, index, pseudonym)? {
+                let fields = records.entry(record).or_default();
+                fields.push((selector.field().clone(), value));
             }
         }
-
-        loans.push((
-            grant,
-            records
-                .into_iter()
-                .map(|(record, fields)| Holding { record, fields })
-                .collect(),
-        ));
     }
-    Ok(loans)
+    Ok(records
+        .into_iter()
+        .map(|(record, fields)| Holding { record, fields })
+        .collect())
 }
 
 /// Converts a lent copy to its form in an answer. Under its original kind it would count twice in
@@ -191,32 +195,27 @@ pub(super) fn as_copy(
     Holding { record, mut fields }: Holding,
 ) -> Holding {
     fields.push((FieldName::known("copy_of"), Value::text(record.to_string())));
-    fields.push((
-        FieldName::known("lent_for"),
-        Value::text(grant.purpose.as_str()),
-    ));
+    let purpose = Value::text(grant.purpose.as_str());
+    fields.push((FieldName::known("lent_for"), purpose));
+
+    let id = format!("{}.{}", grant.id.long(), peer.pseudonym(&record).long());
     Holding {
-        record: made(
-            LENT_COPY,
-            &format!("{}.{}", grant.id.long(), peer.pseudonym(&record).long()),
-        ),
+        record: made(LENT_COPY, &id),
         fields,
     }
 }
 
-/// Converts a record of a system to its form in an answer. Its place there is its own, since the
-/// node and other systems may have records of the same name.
+/// Converts a record of a system to its form in an answer. Its id there includes the system's name,
+/// since the node and other systems may have records of the same name.
 pub(super) fn as_systems(
     peer: &Relationship,
     system: &str,
     Holding { record, mut fields }: Holding,
 ) -> Holding {
     fields.push((FieldName::id(), Value::text(record.id.as_str())));
+    let id = format!("{system}.{}", peer.pseudonym(&record).long());
     Holding {
-        record: made(
-            record.kind.as_str(),
-            &format!("{system}.{}", peer.pseudonym(&record).long()),
-        ),
+        record: made(record.kind.as_str(), &id),
         fields,
     }
 }
@@ -228,34 +227,30 @@ pub(super) fn former(
     peer: &Relationship,
     holding: &Holding,
 ) -> StepResult<Vec<Holding>> {
-    let mut all = Vec::new();
-    let anothers = record::last_about_another(tx, &holding.record)?;
-    for path in holding
-        .names()
-        .map(|field| holding.record.field(field.clone()))
-    {
-        let superseded = record::history(tx, &path, &Page::ALL)?
-            .items
-            .into_iter()
-            .skip(1);
-        for old in superseded.filter(|old| old.version > anothers) {
-            let record = made(
-                FORMER_VALUE,
-                &format!("{}.{}", peer.pseudonym(&path.record).long(), old.version),
-            );
-            let since = Value::from(old.at);
+    let last_foreign_version = record::last_about_another(tx, &holding.record)?;
+    let mut records = Vec::new();
+    for name in holding.names() {
+        let path = holding.record.field(name.clone());
+        let history = record::history(tx, &path, &Page::ALL)?.items;
+        let superseded = history.into_iter().skip(1);
+
+        for old in superseded.filter(|old| old.version > last_foreign_version) {
+            let id = format!("{}.{}", peer.pseudonym(&path.record).long(), old.version);
             let fields = vec![
                 (FieldName::known("of"), Value::text(old.path)),
                 (FieldName::known("value"), old.value),
-                (FieldName::known("since"), since),
+                (FieldName::known("since"), Value::from(old.at)),
             ];
-            all.push(Holding { record, fields });
+            records.push(Holding {
+                record: made(FORMER_VALUE, &id),
+                fields,
+            });
         }
     }
-    Ok(all)
+    Ok(records)
 }
 
-/// The log of the relationship as the company keeps it, and the names and addresses under which it
+/// The log of the relationship as the company stores it, and the names and addresses under which it
 /// knows the person.
 pub(super) fn log(tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Holding>> {
     let addresses = peer
@@ -274,55 +269,60 @@ pub(super) fn log(tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Holding>> 
         (FieldName::known("addresses"), Value::List(addresses)),
     ];
 
-    let mut all = vec![Holding {
+    let mut records = vec![Holding {
         record: made(COMPANY_LOG, "who"),
         fields,
     }];
-    let entries = view::entries(
-        tx,
-        &view::Log {
-            peer: Some(peer.id.long()),
-            since: None,
-            page: Page::ALL,
-        },
-    )?
-    .items;
 
-    for (number, some) in entries.chunks(LINES_PER_RECORD).enumerate() {
-        let lines = some.iter().map(|entry| {
-            let line = format!(
-                "{} {} {} {}",
-                Value::from(entry.at),
-                entry.direction,
-                entry.kind,
-                entry.selectors.join(" ")
-            );
-            Scalar::Text(line.trim_end().chars().take(LINE_MAX_CHARS).collect())
-        });
-        let fields = vec![(FieldName::known("lines"), Value::List(lines.collect()))];
-        all.push(Holding {
+    let query = view::Log {
+        peer: Some(peer.id.long()),
+        since: None,
+        page: Page::ALL,
+    };
+    let entries = view::entries(tx, &query)?.items;
+    for (number, chunk) in entries.chunks(LINES_PER_RECORD).enumerate() {
+        let lines = chunk.iter().map(log_line).collect();
+        records.push(Holding {
             record: made(COMPANY_LOG, &number.to_string()),
-            fields,
+            fields: vec![(FieldName::known("lines"), Value::List(lines))],
         });
     }
-    Ok(all)
+    Ok(records)
+}
+
+fn log_line(entry: &EntryView) -> Scalar {
+    let at = Value::from(entry.at);
+    let selectors = entry.selectors.join(" ");
+    let line = format!("{at} {} {} {selectors}", entry.direction, entry.kind);
+    Scalar::Text(line.trim_end().chars().take(LINE_MAX_CHARS).collect())
 }
 
 /// Finds the field that a correction refers to. It is in the record with that id, or else in the
 /// person's only record of that kind that has the field.
 pub(super) fn meant(own: &[Holding], path: &FieldPath) -> Option<(FieldPath, Value)> {
-    let is_exact = own.iter().any(|one| one.record == path.record);
-    let records = own.iter().filter(|one| {
-        one.record == path.record || !is_exact && one.record.kind == path.record.kind
-    });
-    let mut found = records.filter_map(|one| {
-        let (field, value) = one.fields.iter().find(|(field, _)| *field == path.field)?;
-        Some((one.record.field(field.clone()), value.clone()))
-    });
-    let first = found.next()?;
-    found.next().is_none().then_some(first)
+    let has_exact_record = own.iter().any(|holding| holding.record == path.record);
+    let mut matches = Vec::new();
+    for Holding { record, fields } in own {
+        let is_candidate = if has_exact_record {
+            *record == path.record
+        } else {
+            record.kind == path.record.kind
+        };
+        if is_candidate
+            && let Some((name, value)) = fields.iter().find(|(name, _)| *name == path.field)
+        {
+            matches.push((record.field(name.clone()), value.clone()));
+        }
+    }
+
+    if matches.len() == 1 {
+        matches.pop()
+    } else {
+        None
+    }
 }
 
+/// The path of a record that exists only in an answer.
 fn made(kind: &str, id: &str) -> RecordPath {
     RecordPath {
         kind: Kind::parse(kind).expect("a plain name"),

@@ -17,6 +17,7 @@ use crate::{
         Request, RequestId, Right, SystemKeeps, SystemOutcome, tasks::is_in_doubt,
     },
     model::{
+        audit::Deed,
         codec::Coded,
         id::RelationshipId,
         limits::{FIELDS_PER_RECORD_MAX, PART_GROUND_MAX_BYTES, PART_KINDS_MAX, STEP_MAX_BYTES},
@@ -27,6 +28,7 @@ use crate::{
     },
     peer::{case::Case, chosen::Chosen, relationship::Relationship},
     sharing::{
+        audit,
         feed::Head,
         systems::{self, System},
     },
@@ -49,7 +51,7 @@ const PAGE_MAX_BYTES: usize = 2 * STEP_MAX_BYTES;
 /// A record of a system, under the system's own name for it.
 pub type SystemRecord = (RecordPath, Vec<(FieldName, Value)>);
 
-/// What a page says beside its records.
+/// What a page reports beside its records.
 #[derive(Debug, Serialize, Deserialize)]
 struct Said {
     erased: Vec<(Kind, u32)>,
@@ -72,35 +74,51 @@ impl Coded for PartRow {}
 impl Coded for PageRow {}
 
 impl PartRow {
+    /// Sums up all pages, for the system of this name.
     fn outcome(self, name: String) -> SystemOutcome {
         let mut outcome = SystemOutcome {
             name,
             ..SystemOutcome::default()
         };
         for Said { erased, kept } in self.pages {
-            erased
-                .into_iter()
-                .for_each(|(kind, records)| count(&mut outcome.erased, &kind, records));
+            for (kind, records) in erased {
+                count(&mut outcome.erased, &kind, records);
+            }
             outcome.kept.extend(kept);
         }
         outcome
     }
 
     fn is_within_limits(&self) -> bool {
-        let sum = |length: fn(&Said) -> usize| self.pages.iter().map(length).sum::<usize>();
-        let kinds = self.columns.chunk_by(|one, next| one.0 == next.0).count();
+        let disclosed_kinds = self
+            .columns
+            .chunk_by(|(kind, _), (next, _)| kind == next)
+            .count();
+        let erased_kinds: usize = self.pages.iter().map(|page| page.erased.len()).sum();
+        let kept_kinds: usize = self.pages.iter().map(|page| page.kept.len()).sum();
         self.columns.len() <= FIELDS_PER_RECORD_MAX
-            && kinds
-                .max(sum(|page| page.erased.len()))
-                .max(sum(|page| page.kept.len()))
-                <= PART_KINDS_MAX
+            && disclosed_kinds.max(erased_kinds).max(kept_kinds) <= PART_KINDS_MAX
+    }
+
+    /// Adds the kinds and fields of these records to the sorted list of columns.
+    fn add_columns(&mut self, records: &[SystemRecord]) {
+        let mut columns = BTreeSet::new();
+        for (record, fields) in records {
+            columns.extend(fields.iter().map(|(name, _)| (&record.kind, name)));
+        }
+
+        for (kind, name) in columns {
+            self.columns.push((kind.clone(), name.clone()));
+        }
+        self.columns.sort_unstable();
+        self.columns.dedup();
     }
 }
 
 /// Adds records to the count of their kind.
 pub(super) fn count(list: &mut Vec<(Kind, u32)>, kind: &Kind, records: u32) {
-    match list.iter_mut().find(|one| one.0 == *kind) {
-        Some(one) => one.1 = one.1.saturating_add(records),
+    match list.iter_mut().find(|(counted, _)| counted == kind) {
+        Some((_, total)) => *total = total.saturating_add(records),
         None => list.push((kind.clone(), records)),
     }
 }
@@ -117,8 +135,9 @@ fn key(tx: &Tx<'_>, request: &Request, system: &str, page: u32) -> Key {
 /// The complete parts of one answer.
 #[derive(Default)]
 pub(super) struct Parts {
-    /// What each system says, with its records. Nothing is counted as given yet.
+    /// What each system reports, with its records. Nothing is counted as given yet.
     pub(super) given: Vec<(SystemOutcome, Vec<Holding>)>,
+    /// The names of the systems whose part is missing or incomplete.
     pub(super) waiting_for: Vec<String>,
 }
 
@@ -137,13 +156,10 @@ impl Parts {
             // A record that a later page repeats counts once.
             let mut records = BTreeMap::new();
             for page in (1..).take(row.pages.len()) {
-                let page: Option<PageRow> = tx.get(&key(tx, request, &name, page))?;
-                records.extend(
-                    page.ok_or_else(|| {
-                        StoreFault::damaged("a page of a system's part is missing")
-                    })?
-                    .0,
-                );
+                let PageRow(of_page) = tx
+                    .get(&key(tx, request, &name, page))?
+                    .ok_or_else(|| StoreFault::damaged("a page of a system's part is missing"))?;
+                records.extend(of_page);
             }
 
             let records = records
@@ -162,6 +178,7 @@ fn complete(tx: &Tx<'_>, request: &Request, system: &str) -> StoreResult<Option<
         .filter(|row| row.is_complete))
 }
 
+/// The names of the systems that owe a part of this answer, and have not completed it.
 fn waiting_for(tx: &Tx<'_>, request: &Request, systems: &[System]) -> StoreResult<Vec<String>> {
     let mut names = Vec::new();
     for system in systems.iter().filter(|system| system.answers_rights) {
@@ -175,13 +192,17 @@ fn waiting_for(tx: &Tx<'_>, request: &Request, systems: &[System]) -> StoreResul
 /// An open request, as a company's systems see it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OpenRequest {
+    /// The request's id.
     pub request: RequestId,
+    /// The customer who made it.
     pub person: RelationshipId,
     /// The customer number, or else the account.
     pub customer: Option<String>,
+    /// The right that it exercises.
     pub right: Right,
     /// What it is about. An empty list means everything.
     pub paths: Vec<String>,
+    /// When the answer is due.
     pub due: Timestamp,
     /// The systems whose part is missing or incomplete.
     pub waiting_for: Vec<String>,
@@ -197,32 +218,30 @@ impl Task for ListOpen {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         Head::of(tx)?;
+        let Self(page) = self;
         let systems = System::all(tx)?;
-        let mut all = Request::all_open(tx)?;
+
+        // The cursor is the position in the order, so that it stays valid when its own request
+        // ends.
+        let position = |request: &Request| place(request.answer_due(), &request.shown.long());
+        let mut requests = Request::all_open(tx)?;
+        requests.retain(|request| !request.is_ours);
+        if let Some(after) = &page.after {
+            requests.retain(|request| position(request) > *after);
+        }
+        requests.sort_by_cached_key(position);
+
         let mut items = Vec::new();
-
-        // The cursor is the place in the order, so that it stays good when its own request ends.
-        let place = |request: &Request| place(request.answer_due(), &request.shown.long());
-        all.retain(|request| {
-            !request.is_ours
-                && self
-                    .0
-                    .after
-                    .as_ref()
-                    .is_none_or(|after| place(request) > *after)
-        });
-        all.sort_by_cached_key(place);
         let mut last = None;
-
-        for request in all {
+        for request in requests {
             if is_in_doubt(tx, &Relationship::load(tx, request.relationship)?)? {
                 continue;
             }
-            if items.len() == self.0.limit {
+            if items.len() == page.limit {
                 return Ok(Listing { items, next: last });
             }
 
-            last = Some(place(&request));
+            last = Some(position(&request));
             items.push(OpenRequest {
                 request: request.shown,
                 person: request.relationship,
@@ -237,7 +256,8 @@ impl Task for ListOpen {
     }
 }
 
-/// The place of a request in [`ListOpen`], which is also the cursor after it.
+/// The position of a request in [`ListOpen`], as text that sorts in that order. It is also the
+/// cursor after the request.
 #[must_use]
 pub fn place(due: Timestamp, request: &str) -> String {
     format!("{:020}{request}", due.as_millis())
@@ -248,17 +268,21 @@ pub fn place(due: Timestamp, request: &str) -> String {
 /// A page replaces the one of its number and drops all later ones, so page 1 begins anew. A request
 /// that is another person's, our own, or in doubt is not found.
 pub struct PutPart {
+    /// The name of the system whose part it is.
     pub system: String,
     /// The whole id of the person whose request it must be.
     pub person: Option<String>,
+    /// The request's id, or an unambiguous prefix of it.
     pub request: String,
-    /// From 1 to [`PAGES_MAX`].
+    /// The number of the page, from 1 to [`PAGES_MAX`].
     pub page: u32,
     /// Whether another page follows. Until the last one has come, the part counts as missing.
     pub more: bool,
     /// Only for access and portability. At most [`PAGE_RECORDS_MAX`], of 512 KiB in all.
     pub records: Vec<SystemRecord>,
+    /// How many records of each kind the system has erased.
     pub erased: Vec<(Kind, u32)>,
+    /// What the system keeps, on which grounds and for how long.
     pub kept: Vec<SystemKeeps>,
 }
 
@@ -270,14 +294,16 @@ impl fmt::Debug for PutPart {
 }
 
 impl PutPart {
+    /// Finds the open request that this part is for.
     fn find(&self, tx: &Tx<'_>) -> StepResult<Request> {
-        let is_theirs = |one: &Request| {
+        let is_theirs = |request: &Request| {
             self.person
                 .as_ref()
-                .is_none_or(|person| *person == one.relationship.long())
+                .is_none_or(|person| *person == request.relationship.long())
         };
-        let request =
-            Request::named_among(tx, &self.request, |one| !one.is_ours && is_theirs(one))?;
+        let request = Request::named_among(tx, &self.request, |request| {
+            !request.is_ours && is_theirs(request)
+        })?;
         if request.is_over() {
             return Err(Refusal::CaseIsOver {
                 id: request.shown.to_string(),
@@ -291,14 +317,16 @@ impl PutPart {
         Ok(request)
     }
 
+    /// Refuses invalid or repeated records, and anything that is kept without a ground or until a
+    /// time in the past.
     fn check(&self, request: &Request, now: Timestamp) -> Result<(), Refusal> {
         if !self.records.is_empty() && !request.body.right.brings_records() {
             return Err(Refusal::PartTakesNoRecords {});
         }
 
-        let mut seen = BTreeSet::new();
+        let mut paths_seen = BTreeSet::new();
         for (record, fields) in &self.records {
-            if !seen.insert(record) {
+            if !paths_seen.insert(record) {
                 return Err(Refusal::PartRecordTwice {
                     record: record.to_string(),
                 });
@@ -315,13 +343,13 @@ impl PutPart {
             }
         }
 
-        for one in &self.kept {
-            if one.ground.trim().is_empty() || one.until.is_some_and(|until| until <= now) {
+        for kept in &self.kept {
+            if kept.ground.trim().is_empty() || kept.until.is_some_and(|until| until <= now) {
                 return Err(Refusal::PartKeepsBadly {
-                    kind: one.kind.to_string(),
+                    kind: kept.kind.to_string(),
                 });
             }
-            Refusal::check_length("ground", &one.ground, PART_GROUND_MAX_BYTES)?;
+            Refusal::check_length("ground", &kept.ground, PART_GROUND_MAX_BYTES)?;
         }
         Ok(())
     }
@@ -337,13 +365,9 @@ impl Task for PutPart {
 
         let request = self.find(tx)?;
         self.erased.retain(|(_, records)| *records > 0);
-        self.kept.retain(|one| one.records > 0);
+        self.kept.retain(|kept| kept.records > 0);
         self.check(&request, tx.wall())?;
-        crate::sharing::audit::note_deed(
-            tx,
-            request.relationship,
-            crate::model::audit::Deed::Answered,
-        );
+        audit::note_deed(tx, request.relationship, Deed::Answered);
 
         let Self {
             system,
@@ -354,13 +378,12 @@ impl Task for PutPart {
             kept,
             ..
         } = self;
-        let first = key(tx, &request, &system, 0);
-        let mut row = match tx.get::<PartRow>(&first)? {
-            Some(row) if page != 1 => row,
+        let summary_key = key(tx, &request, &system, 0);
+        let mut summary = match tx.get::<PartRow>(&summary_key)? {
+            Some(summary) if page != 1 => summary,
             _ => PartRow::default(),
         };
-        let next = row.pages.len() as u64 + 1;
-
+        let next = summary.pages.len() as u64 + 1;
         if !(1..=next).contains(&page.into()) {
             return Err(Refusal::PartPageOutOfOrder {
                 page: page.into(),
@@ -369,31 +392,24 @@ impl Task for PutPart {
             .into());
         }
 
-        let columns = records
-            .iter()
-            .flat_map(|(record, fields)| fields.iter().map(|one| (&record.kind, &one.0)));
-        row.columns.extend(
-            BTreeSet::from_iter(columns)
-                .into_iter()
-                .map(|(kind, name)| (kind.clone(), name.clone())),
-        );
-        row.columns.sort_unstable();
-        row.columns.dedup();
-        row.pages.truncate(page as usize - 1);
-        row.pages.push(Said { erased, kept });
-        row.is_complete = !more;
-        let records = PageRow(records);
-        let fits = records.0.len() <= PAGE_RECORDS_MAX && records.encoded_bytes() <= PAGE_MAX_BYTES;
-        if !fits || page + u32::from(more) > PAGES_MAX || !row.is_within_limits() {
+        summary.add_columns(&records);
+        summary.pages.truncate(page as usize - 1);
+        summary.pages.push(Said { erased, kept });
+        summary.is_complete = !more;
+
+        let record_count = records.len();
+        let page_row = PageRow(records);
+        let fits = record_count <= PAGE_RECORDS_MAX && page_row.encoded_bytes() <= PAGE_MAX_BYTES;
+        if !fits || page + u32::from(more) > PAGES_MAX || !summary.is_within_limits() {
             return Err(Refusal::PartTooLarge {}.into());
         }
 
-        let from = key(tx, &request, &system, page);
-        let last = key(tx, &request, &system, PAGES_MAX);
-        let all = Key::system_parts_of(request.relationship, request.body.request.into());
-        systems::shred_parts(tx, &all, |row| (&from..=&last).contains(&row))?;
-        tx.put(&from, &records);
-        tx.put(&first, &row);
+        let this_page = key(tx, &request, &system, page);
+        let last_page = key(tx, &request, &system, PAGES_MAX);
+        let prefix = Key::system_parts_of(request.relationship, request.body.request.into());
+        systems::shred_parts(tx, &prefix, |row| (&this_page..=&last_page).contains(&row))?;
+        tx.put(&this_page, &page_row);
+        tx.put(&summary_key, &summary);
         Ok(waiting_for(tx, &request, &System::all(tx)?)?)
     }
 }

@@ -18,9 +18,17 @@ use crate::{
     },
 };
 
+/// Whether a field has a value before a change.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum FieldIs {
+    Existing,
+    New,
+}
+
 /// The holders, looked up lazily and once per step.
 pub(super) struct Holders {
     followers: Followers,
+    /// The selectors that are read live, each with its holder. `None` until they are needed.
     live: Option<Vec<(RelationshipId, Selector)>>,
 }
 
@@ -32,15 +40,11 @@ impl Holders {
         })
     }
 
-    /// Whether a peer would be told of this item's record if it were new. Only a field that has had
-    /// a value can be lent by name, so that takes a column.
+    /// Whether a peer would be notified of this item's record if it were new. Only a field that has
+    /// had a value can be lent by name, so that takes a column.
     pub(super) fn follow_new(&mut self, tx: &Tx<'_>, item: &ImportItem) -> StoreResult<bool> {
-        for name in item
-            .fields
-            .iter()
-            .map(|(name, _)| name)
-            .chain([&FieldName::id()])
-        {
+        let names = item.fields.iter().map(|(name, _)| name);
+        for name in names.chain([&FieldName::id()]) {
             if self.followers.any_of_column(tx, &item.record.kind, name)? {
                 return Ok(true);
             }
@@ -48,43 +52,38 @@ impl Holders {
         Ok(false)
     }
 
-    /// The names of the peers that would see the change. A new field counts only for peers that
-    /// borrow it by name, since lending a column includes its future values.
+    /// The petnames of up to `limit` peers that would see a change of this field. A new field
+    /// counts only for peers that hold it by name, since lending a column includes its future
+    /// values.
     pub(super) fn named(
         &mut self,
         tx: &Tx<'_>,
         path: &FieldPath,
-        has_value: bool,
-        most: usize,
+        field: FieldIs,
+        limit: usize,
     ) -> StoreResult<Vec<String>> {
-        let whose = about::audience(tx, &path.record)?;
-        let live = match (whose, &mut self.live) {
+        let audience = about::audience(tx, &path.record)?;
+        let live = match (audience, &mut self.live) {
             (Whose::Peer(peer), _) => &live_readers(tx, Grant::open_with(tx, peer)?),
-            (_, Some(live)) => &*live,
-            (_, unread) => &*unread.insert(live_readers(tx, Grant::all_open(tx)?)),
+            (_, Some(cached)) => &*cached,
+            (_, cache) => &*cache.insert(live_readers(tx, Grant::all_open(tx)?)),
         };
-        let concerned = |peer, selector: &Selector| {
-            (has_value || matches!(selector, Selector::Field(_))) && whose.goes_to(peer, selector)
-        };
-        let reads = |(peer, selector): &&(RelationshipId, Selector)| {
-            selector.covers(path) && concerned(*peer, selector)
+        let is_affected = |peer, selector: &Selector| {
+            let is_by_name = matches!(selector, Selector::Field(_));
+            (field == FieldIs::Existing || is_by_name) && audience.goes_to(peer, selector)
         };
 
         let mut peers: BTreeSet<RelationshipId> = live
             .iter()
-            .filter(reads)
+            .filter(|(peer, selector)| selector.covers(path) && is_affected(*peer, selector))
             .map(|(peer, _)| *peer)
-            .take(most)
+            .take(limit)
             .collect();
-        peers.extend(
-            self.followers
-                .of_field(tx, path, whose, concerned)?
-                .into_iter()
-                .take(most),
-        );
-        let mut names = Vec::new();
+        let followers = self.followers.of_field(tx, path, audience, is_affected)?;
+        peers.extend(followers.into_iter().take(limit));
 
-        for peer in peers.into_iter().take(most) {
+        let mut names = Vec::new();
+        for peer in peers.into_iter().take(limit) {
             let relationship = Relationship::load(tx, peer)?;
             // A frozen or closed peer gets no values.
             if !matches!(relationship.state, PeerState::Frozen | PeerState::Closed) {
@@ -95,6 +94,7 @@ impl Holders {
     }
 }
 
+/// The selectors that these grants let their holders read live, each with its holder.
 fn live_readers(tx: &Tx<'_>, grants: Vec<Grant>) -> Vec<(RelationshipId, Selector)> {
     let mut live = Vec::new();
     for grant in grants {

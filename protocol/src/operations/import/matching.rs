@@ -2,7 +2,7 @@
 //!
 //! It matches by the source's identifier first and by natural keys second, never by position in the
 //! file. It matches by name alone only if the file uses our own paths. Identities are stored
-//! blinded, each with its records.
+//! blinded, as *marks*, each with the records that it leads to.
 //!
 //! On a company's node each customer has identities of their own, since invoice numbers may restart
 //! for each branch.
@@ -59,38 +59,50 @@ pub(super) struct Who {
 
 /// The blinded forms of an item's identities.
 pub(super) struct Marks {
+    /// The source's own identifier for the item, if it has one.
     pub(super) given: Option<Given>,
     /// Those that are stored with its record. That of its identifier comes first.
     pub(super) kept: Vec<[u8; 16]>,
+    /// Those of the item's former keys, which are only looked up.
     former: Vec<[u8; 16]>,
 }
 
 impl Marks {
-    pub(super) fn of(tx: &Tx<'_>, kind: &Kind, identity: &Identity, said: Option<Whose>) -> Self {
-        let within = within(said);
-        let mark = |text: &str| tx.identity_tag(kind, &within, text);
+    /// Blinds an item's identities, within the scope of the subject that it names.
+    pub(super) fn of(
+        tx: &Tx<'_>,
+        kind: &Kind,
+        identity: &Identity,
+        subject: Option<Whose>,
+    ) -> Self {
+        let scope = within(subject);
+        let mark = |text: &str| tx.identity_tag(kind, &scope, text);
         let mut given = None;
-        let mut kept = Vec::with_capacity(1 + identity.likely.len());
+        let mut stored = Vec::with_capacity(1 + identity.likely.len());
         let mut former = Vec::new();
         if let Some(text) = &identity.given {
-            let whole = tx.identity_tag(kind, b"", text);
+            let unscoped = tx.identity_tag(kind, b"", text);
             given = Some(Given {
                 sort: tx.identity_tag(kind, b"sort", sort_of(text)),
-                whole,
+                whole: unscoped,
             });
-            kept.push(if within.is_empty() { whole } else { mark(text) });
+            stored.push(if scope.is_empty() {
+                unscoped
+            } else {
+                mark(text)
+            });
         }
 
         for text in &identity.likely {
             match text.strip_prefix(Identity::FORMER) {
                 Some(text) => former.push(mark(text)),
-                None => kept.push(mark(text)),
+                None => stored.push(mark(text)),
             }
         }
 
         Self {
             given,
-            kept,
+            kept: stored,
             former,
         }
     }
@@ -100,24 +112,31 @@ impl Marks {
         &self,
         tx: &Tx<'_>,
         item: &ImportItem,
-        said: Option<Whose>,
+        subject: Option<Whose>,
     ) -> impl Iterator<Item = [u8; 16]> {
         let unscoped = match self.given {
-            Some(given) if said.is_some() => Some(given.whole),
+            Some(given) if subject.is_some() => Some(given.whole),
             _ => None,
         };
-        let listed = if said.is_some() && number_of(item).is_some() {
+        // A row of a customer list may have been imported without a scope.
+        let is_customer_row = subject.is_some() && number_of(item).is_some();
+        let keys = if is_customer_row {
             &item.identity.likely[..]
         } else {
             &[]
         };
-        let listed = listed
+        let unscoped_keys = keys
             .iter()
             .map(|text| tx.identity_tag(&item.record.kind, b"", text));
-        self.former.iter().copied().chain(unscoped).chain(listed)
+        self.former
+            .iter()
+            .copied()
+            .chain(unscoped)
+            .chain(unscoped_keys)
     }
 }
 
+/// What matching needs to know of the import under way.
 pub(super) struct Circumstances<'i> {
     /// The person's own card. It is matched only if `is_me` is set.
     pub(super) me: &'i RecordPath,
@@ -141,11 +160,13 @@ impl Circumstances<'_> {
         }
     }
 
+    /// Whether a record is about somebody other than the subject that the item names.
     fn is_anothers(&self, tx: &Tx<'_>, record: &RecordPath) -> StoreResult<bool> {
-        let Some(said) = self.said else {
+        let Some(subject) = self.said else {
             return Ok(false);
         };
-        Ok(![said, Whose::Nobody].contains(&self.whose(tx, record)?))
+        let stored = self.whose(tx, record)?;
+        Ok(stored != subject && stored != Whose::Nobody)
     }
 }
 
@@ -156,13 +177,14 @@ impl Who {
         tx: &Tx<'_>,
         item: &ImportItem,
         Settled { kind, tag }: Settled,
-        around: &Circumstances<'_>,
+        context: &Circumstances<'_>,
     ) -> StoreResult<Option<Self>> {
         let row: Option<RecordRow> = tx.packed(&Key::record(kind, tag))?;
-        let is_other_payment = row
-            .as_ref()
-            .map_or(Ok(false), |row| is_another_than(tx, row, item))?;
-        if is_other_payment || (around.is_taken)(tag) {
+        let is_other_payment = match &row {
+            Some(row) => is_another_than(tx, row, item)?,
+            None => false,
+        };
+        if is_other_payment || (context.is_taken)(tag) {
             return Ok(None);
         }
 
@@ -170,221 +192,325 @@ impl Who {
             record: item.record.clone(),
             tag,
             is_known_by_identifier: row.is_some() && item.identity.given.is_some(),
-            stays_removed: row.is_none() && around.some_were_removed && is_no_news(tx, tag, item)?,
+            stays_removed: row.is_none() && context.some_were_removed && is_no_news(tx, tag, item)?,
             row,
             given: None,
             marks: Vec::new(),
         }))
     }
 
+    /// Finds the record that an item belongs to, or a free path for a new one.
     pub(super) fn of(
         tx: &Tx<'_>,
         item: &ImportItem,
-        around: &Circumstances<'_>,
+        context: &Circumstances<'_>,
     ) -> StepResult<Self> {
-        let kind = &item.record.kind;
-        let own_words;
-        let identity =
-            if item.identity == Identity::default() && item.record == *around.me && !around.is_me {
-                // This is the own card in somebody else's export, so its path identifies nothing
-                // here.
-                own_words = Identity {
-                    given: None,
-                    likely: vec![content(tx, item)],
-                };
-                &own_words
-            } else {
-                &item.identity
+        // The path of the own card in somebody else's export identifies nothing here, so that card
+        // is known by its contents.
+        let is_foreign_own_card =
+            item.identity == Identity::default() && item.record == *context.me && !context.is_me;
+        let by_contents;
+        let identity = if is_foreign_own_card {
+            by_contents = Identity {
+                given: None,
+                likely: vec![content(tx, item)],
             };
-        let within = within(around.said);
-        let Marks {
-            given,
-            kept: marks,
-            former,
-        } = Marks::of(tx, kind, identity, around.said);
-        let scoped = given.map(|_| marks[0]);
-        let me = around.me_tag;
-        let found = |record, is_known_by_identifier| -> StoreResult<Self> {
-            let row: Option<RecordRow> = tx.packed(&Key::record(tx.kind_tag(kind), record))?;
-            let path = row.as_ref().map(RecordRow::path);
-            Ok(Self {
-                record: path.unwrap_or_else(|| item.record.clone()),
-                tag: record,
-                row,
-                is_known_by_identifier,
-                stays_removed: false,
-                given,
-                marks: marks.clone(),
-            })
+            &by_contents
+        } else {
+            &item.identity
         };
-        let rows = |mark: &[u8; 16]| -> StoreResult<Vec<Known>> {
-            let mut fitting = Vec::new();
-            for known in identities::of(tx, *mark)? {
-                if !is_another(tx, known.record, item)? {
-                    fitting.push(known);
-                }
-            }
-            Ok(fitting)
+
+        let matcher = Matcher {
+            tx,
+            item,
+            context,
+            identity,
+            marks: Marks::of(tx, &item.record.kind, identity, context.said),
+            namesakes: Vec::new(),
         };
-        if around.is_me {
-            let known = given.map_or(Ok(Vec::new()), |given| rows(&given.whole))?;
-            return Ok(found(me, known.iter().any(|known| known.record == me))?);
+        Ok(matcher.run()?)
+    }
+
+    /// Stores the item's identities, so that they lead to this record.
+    pub(super) fn remember(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
+        let target = Known {
+            record: self.tag,
+            given: self.given,
+        };
+        for mark in &self.marks {
+            identities::note(tx, *mark, target)?;
+        }
+        Ok(())
+    }
+}
+
+/// The search for one item's record. Records are named by their tags.
+struct Matcher<'a, 'tx> {
+    tx: &'a Tx<'tx>,
+    item: &'a ImportItem,
+    context: &'a Circumstances<'a>,
+    identity: &'a Identity,
+    marks: Marks,
+    /// The records that share a key with the item, but have another identifier.
+    namesakes: Vec<[u8; 16]>,
+}
+
+impl Matcher<'_, '_> {
+    /// Tries the ways to find a record from the most reliable to the least. The first that has
+    /// candidates decides.
+    fn run(mut self) -> StoreResult<Who> {
+        if self.context.is_me {
+            return self.match_own_card();
         }
 
-        let mut other_people = Vec::new();
-        let mut candidates = Vec::new();
-        if let Some(scoped) = scoped {
-            candidates.extend(rows(&scoped)?.iter().map(|known| (known.record, true)));
-        }
-        if let Some(given) = given
-            && candidates.is_empty()
-            && around.said.is_some()
-        {
-            // Older programs stored identifiers without a scope, and so does an import that names
-            // nobody.
-            for known in rows(&given.whole)? {
-                let who = found(known.record, true)?;
-                let is_it = match &who.row {
-                    None => is_no_news(tx, known.record, item)?,
-                    Some(row) => match around.whose(tx, &who.record)? {
-                        Whose::Nobody => reveals_nothing(tx, row, item)?,
-                        whose => Some(whose) == around.said,
-                    },
-                };
-                if is_it {
-                    candidates.push((known.record, true));
-                }
-            }
-        }
-        let exact = identity
-            .likely
-            .iter()
-            .find(|text| text.starts_with(Identity::EXACT));
-        if let Some(exact) = exact
-            && candidates.is_empty()
-        {
-            // A corrected reading may change day, amount and text at once, so no field is compared
-            // here.
-            let same = identities::of(tx, tx.identity_tag(kind, &within, exact))?;
-            let free = same.iter().filter(|known| !(around.is_taken)(known.record));
-            candidates.extend(free.map(|known| (known.record, false)));
+        let mut candidates = self.find_by_identifier()?;
+        let is_known_by_identifier = !candidates.is_empty();
+        if candidates.is_empty() {
+            candidates = self.find_by_exact_key()?;
         }
         if candidates.is_empty() {
-            let mut common: Vec<([u8; 16], usize)> = Vec::new();
-            for mark in marks[usize::from(given.is_some())..].iter().chain(&former) {
-                for known in rows(mark)?
-                    .iter()
-                    .filter(|known| !(around.is_taken)(known.record))
-                {
-                    if differ(known.given, given) {
-                        other_people.push(known.record);
-                    } else if let Some((_, count)) = common
-                        .iter_mut()
-                        .find(|(record, _)| *record == known.record)
-                    {
-                        *count += 1;
-                    } else {
-                        common.push((known.record, 1));
-                    }
-                }
-            }
+            candidates = self.find_by_shared_keys()?;
+        }
+        if candidates.is_empty() {
+            candidates = self.find_in_customer_list()?;
+        }
+        candidates.retain(|tag| *tag != self.context.me_tag);
 
-            common.retain(|(record, _)| !other_people.contains(record));
-            // On a tie, the record that was known first wins.
-            common.sort_by_key(|(_, count)| Reverse(*count));
-            candidates.extend(common.into_iter().map(|(record, _)| (record, false)));
+        match self.choose_candidate(&candidates)? {
+            Some(matched) => Ok(Who {
+                is_known_by_identifier,
+                ..matched
+            }),
+            None => self.match_by_path(),
         }
-        if candidates.is_empty() && around.said.is_some() && number_of(item).is_some() {
-            // A row of a customer list came in without a scope if its customer had not connected
-            // yet.
-            for text in &identity.likely {
-                for Known { record, .. } in rows(&tx.identity_tag(kind, b"", text))? {
-                    let who = found(record, false)?;
-                    let is_it = match &who.row {
-                        None => true,
-                        Some(row) => {
-                            !around.is_anothers(tx, &who.record)? && may_be_assigned(tx, row, item)?
-                        }
-                    };
-                    if is_it && !(around.is_taken)(record) {
-                        candidates.push((record, false));
-                    }
+    }
+
+    fn match_own_card(&self) -> StoreResult<Who> {
+        let tag = self.context.me_tag;
+        let mut is_known_by_identifier = false;
+        if let Some(identifier) = self.marks.given {
+            let targets = self.look_up(identifier.whole)?;
+            is_known_by_identifier = targets.iter().any(|target| target.record == tag);
+        }
+        Ok(Who {
+            is_known_by_identifier,
+            ..self.load_match(tag)?
+        })
+    }
+
+    /// The records that have the source's identifier for this item.
+    fn find_by_identifier(&self) -> StoreResult<Vec<[u8; 16]>> {
+        let Some(identifier) = self.marks.given else {
+            return Ok(Vec::new());
+        };
+
+        let scoped = self.look_up(self.marks.kept[0])?;
+        let mut candidates: Vec<_> = scoped.iter().map(|target| target.record).collect();
+        if !candidates.is_empty() || self.context.said.is_none() {
+            return Ok(candidates);
+        }
+
+        // Older programs stored identifiers without a scope, and so does an import that names
+        // nobody.
+        for Known { record: tag, .. } in self.look_up(identifier.whole)? {
+            let matched = self.load_match(tag)?;
+            let is_same = match &matched.row {
+                None => is_no_news(self.tx, tag, self.item)?,
+                Some(row) => match self.context.whose(self.tx, &matched.record)? {
+                    Whose::Nobody => reveals_nothing(self.tx, row, self.item)?,
+                    subject => Some(subject) == self.context.said,
+                },
+            };
+            if is_same {
+                candidates.push(tag);
+            }
+        }
+        Ok(candidates)
+    }
+
+    /// The free records that have the item's exact key, if it has one.
+    fn find_by_exact_key(&self) -> StoreResult<Vec<[u8; 16]>> {
+        let mut keys = self.identity.likely.iter();
+        let Some(exact) = keys.find(|text| text.starts_with(Identity::EXACT)) else {
+            return Ok(Vec::new());
+        };
+
+        // A corrected reading may change day, amount and text at once, so no field is compared
+        // here.
+        let scope = within(self.context.said);
+        let mark = self.tx.identity_tag(&self.item.record.kind, &scope, exact);
+        Ok(identities::of(self.tx, mark)?
+            .iter()
+            .map(|target| target.record)
+            .filter(|tag| !(self.context.is_taken)(*tag))
+            .collect())
+    }
+
+    /// The free records that share natural keys with the item, those with the most first. It notes
+    /// the namesakes among them, and leaves them out.
+    fn find_by_shared_keys(&mut self) -> StoreResult<Vec<[u8; 16]>> {
+        // The identifier's mark comes first, and is no natural key.
+        let first_key = usize::from(self.marks.given.is_some());
+        let mut key_counts: Vec<([u8; 16], usize)> = Vec::new();
+        for mark in self.marks.kept[first_key..]
+            .iter()
+            .chain(&self.marks.former)
+        {
+            for target in self.look_up(*mark)? {
+                if (self.context.is_taken)(target.record) {
+                    continue;
+                }
+                if differ(target.given, self.marks.given) {
+                    self.namesakes.push(target.record);
+                    continue;
+                }
+
+                match key_counts.iter_mut().find(|(tag, _)| *tag == target.record) {
+                    Some((_, count)) => *count += 1,
+                    None => key_counts.push((target.record, 1)),
                 }
             }
         }
-        candidates.retain(|(record, _)| *record != me);
-        for (record, by_identifier) in &candidates {
-            let who = found(*record, *by_identifier)?;
-            if who.row.is_some() {
-                return Ok(who);
+
+        key_counts.retain(|(tag, _)| !self.namesakes.contains(tag));
+        // On a tie, the record that was known first wins.
+        key_counts.sort_by_key(|(_, count)| Reverse(*count));
+        Ok(key_counts.into_iter().map(|(tag, _)| tag).collect())
+    }
+
+    /// The rows of a customer list that were imported without a scope, because their customer had
+    /// not paired yet.
+    fn find_in_customer_list(&self) -> StoreResult<Vec<[u8; 16]>> {
+        let mut candidates = Vec::new();
+        if self.context.said.is_none() || number_of(self.item).is_none() {
+            return Ok(candidates);
+        }
+
+        for text in &self.identity.likely {
+            let unscoped = self.tx.identity_tag(&self.item.record.kind, b"", text);
+            for Known { record: tag, .. } in self.look_up(unscoped)? {
+                let matched = self.load_match(tag)?;
+                let is_same = match &matched.row {
+                    None => true,
+                    Some(row) => {
+                        !self.context.is_anothers(self.tx, &matched.record)?
+                            && may_be_assigned(self.tx, row, self.item)?
+                    }
+                };
+                if is_same && !(self.context.is_taken)(tag) {
+                    candidates.push(tag);
+                }
             }
         }
-        for (record, by_identifier) in candidates {
-            if is_no_news(tx, record, item)? {
-                return Ok(Self {
+        Ok(candidates)
+    }
+
+    /// The first candidate that exists, or else the first that was removed and gets nothing new
+    /// from the item.
+    fn choose_candidate(&self, candidates: &[[u8; 16]]) -> StoreResult<Option<Who>> {
+        for &tag in candidates {
+            let matched = self.load_match(tag)?;
+            if matched.row.is_some() {
+                return Ok(Some(matched));
+            }
+        }
+
+        for &tag in candidates {
+            if is_no_news(self.tx, tag, self.item)? {
+                return Ok(Some(Who {
                     stays_removed: true,
-                    ..found(record, by_identifier)?
-                });
+                    ..self.load_match(tag)?
+                }));
             }
         }
+        Ok(None)
+    }
 
-        let is_path = identity.given.is_none() && identity.likely.is_empty();
+    /// Tries the proposed path and then its numbered variants, until one is free or holds a record
+    /// that could be the item's.
+    fn match_by_path(&self) -> StoreResult<Who> {
+        let Self {
+            tx, item, context, ..
+        } = *self;
+        let is_known_by_path = self.identity.given.is_none() && self.identity.likely.is_empty();
         for number in 1.. {
             let path = numbered(tx, &item.record, number)?;
             let tag = tx.record_tag(&path);
-            if path == *around.me || (!is_path && (around.is_taken)(tag)) {
+            if path == *context.me || (!is_known_by_path && (context.is_taken)(tag)) {
                 continue;
             }
 
-            let mut who = found(tag, false)?;
-            who.record = path;
-            let is_it = match &who.row {
-                None => {
-                    who.stays_removed = around.some_were_removed && is_no_news(tx, tag, item)?;
-                    true
-                }
-                Some(_) if is_path => true,
-                Some(_) if is_another(tx, tag, item)? => false,
-                Some(row) => {
-                    !around.is_anothers(tx, &who.record)?
-                        && !other_people.contains(&tag)
-                        && could_be(tx, row, item)?
-                }
+            let mut matched = self.load_match(tag)?;
+            matched.record = path;
+            let Some(row) = &matched.row else {
+                matched.stays_removed = context.some_were_removed && is_no_news(tx, tag, item)?;
+                return Ok(matched);
             };
+            if is_known_by_path {
+                return Ok(matched);
+            }
 
-            if is_it {
-                return Ok(who);
+            let is_ruled_out = is_another(tx, tag, item)?
+                || context.is_anothers(tx, &matched.record)?
+                || self.namesakes.contains(&tag);
+            if !is_ruled_out && could_be(tx, row, item)? {
+                return Ok(matched);
             }
         }
         unreachable!("some number is free")
     }
 
-    /// Stores the item's identities, so that they lead to this record.
-    pub(super) fn remember(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
-        let known = Known {
-            record: self.tag,
-            given: self.given,
+    /// The records that a mark leads to, without other payments that reuse the item's identifier.
+    fn look_up(&self, mark: [u8; 16]) -> StoreResult<Vec<Known>> {
+        let mut targets = Vec::new();
+        for target in identities::of(self.tx, mark)? {
+            if !is_another(self.tx, target.record, self.item)? {
+                targets.push(target);
+            }
+        }
+        Ok(targets)
+    }
+
+    /// The match with the record of this tag. If that does not exist, it has the item's own path.
+    fn load_match(&self, tag: [u8; 16]) -> StoreResult<Who> {
+        let kind = self.tx.kind_tag(&self.item.record.kind);
+        let row: Option<RecordRow> = self.tx.packed(&Key::record(kind, tag))?;
+        let record = match &row {
+            Some(row) => row.path(),
+            None => self.item.record.clone(),
         };
-        self.marks
-            .iter()
-            .try_for_each(|mark| identities::note(tx, *mark, known))
+
+        Ok(Who {
+            record,
+            tag,
+            row,
+            is_known_by_identifier: false,
+            stays_removed: false,
+            given: self.marks.given,
+            marks: self.marks.kept.clone(),
+        })
     }
 }
 
 /// The scheme of an identifier, such as `uid` for `uid:77aa`.
-fn sort_of(given: &str) -> &str {
-    given.split_once(':').map_or(given, |(sort, _)| sort)
+fn sort_of(identifier: &str) -> &str {
+    identifier
+        .split_once(':')
+        .map_or(identifier, |(scheme, _)| scheme)
 }
 
 /// Whether two identifiers have the same scheme but different values, and so belong to different
 /// records.
 fn differ(one: Option<Given>, other: Option<Given>) -> bool {
-    matches!((one, other), (Some(one), Some(other)) if one.sort == other.sort && one.whole != other.whole)
+    let (Some(one), Some(other)) = (one, other) else {
+        return false;
+    };
+    one.sort == other.sort && one.whole != other.whole
 }
 
 /// The scope of an item's identities, so that equal rows about two people stay two records.
-fn within(said: Option<Whose>) -> Vec<u8> {
-    match said {
+fn within(subject: Option<Whose>) -> Vec<u8> {
+    match subject {
         None | Some(Whose::Ours) => Vec::new(),
         Some(Whose::Peer(peer)) => peer.as_bytes().to_vec(),
         Some(Whose::Everybody) => EVERYBODY.into(),
@@ -407,7 +533,8 @@ pub(super) fn may_be_assigned(
     item: &ImportItem,
 ) -> StoreResult<bool> {
     let number = present_in(tx, row, &FieldName::known(NUMBER))?.map(|present| present.value);
-    Ok(number.is_some() && number.as_ref() == number_of(item) || reveals_nothing(tx, row, item)?)
+    let has_same_number = number.is_some() && number.as_ref() == number_of(item);
+    Ok(has_same_number || reveals_nothing(tx, row, item)?)
 }
 
 /// Whether the item repeats all of a record's values, and the record has no history. Any other
@@ -416,17 +543,18 @@ fn reveals_nothing(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> StoreResu
     let path = row.path();
     for field in &row.fields {
         let value = load(tx, &path.field(field.name.clone()), field)?;
-        if !item
+        let is_repeated = item
             .fields
             .iter()
-            .any(|(name, other)| *name == field.name && *other == value)
-        {
+            .any(|(name, other)| *name == field.name && *other == value);
+        if !is_repeated {
             return Ok(false);
         }
     }
     Ok(!tx.has_any(&Key::all_versions_of(tx.record_tag(&path)))?)
 }
 
+/// A key that is made of all of an item's fields and values.
 fn content(tx: &Tx<'_>, item: &ImportItem) -> String {
     let part = |(name, value): &(_, Value)| format!("{name} {:?}", tx.value_tag(value));
     let parts: Vec<String> = item.fields.iter().map(part).collect();
@@ -436,12 +564,12 @@ fn content(tx: &Tx<'_>, item: &ImportItem) -> String {
 /// Whether all of these values had already been imported into a removed record. The field `revised`
 /// is ignored, since it is only a timestamp.
 fn is_no_news(tx: &Tx<'_>, record: [u8; 16], item: &ImportItem) -> StoreResult<bool> {
-    let brought = ImportDigests::load(tx, record)?;
-    let mut telling = item
+    let digests = ImportDigests::load(tx, record)?;
+    let mut compared = item
         .fields
         .iter()
         .filter(|(name, _)| name.as_str() != "revised");
-    Ok(!brought.is_empty() && telling.all(|(_, value)| brought.holds(tx, value)))
+    Ok(!digests.is_empty() && compared.all(|(_, value)| digests.holds(tx, value)))
 }
 
 /// Whether the item matches a record without stored identities: one that was typed, or imported by
@@ -453,37 +581,37 @@ fn could_be(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> StoreResult<bool
     };
 
     let path = row.path();
-    let sort = item.identity.given.as_deref().map(sort_of);
+    let scheme = item.identity.given.as_deref().map(sort_of);
     let is_contact = row.kind.as_str() == "contact";
-    let mut agrees = false;
+    let mut shares_value = false;
     for field in &row.fields {
-        let thing = Place::of(&row.kind, &field.name);
-        let is_identifier = sort == Some(field.name.as_str());
-        let tells = if is_contact {
-            TELLING.contains(&thing.thing()) && !field.name.as_str().contains('.')
+        let group = Place::of(&row.kind, &field.name);
+        let is_identifier = scheme == Some(field.name.as_str());
+        let is_distinguishing = if is_contact {
+            TELLING.contains(&group.thing()) && !field.name.as_str().contains('.')
         } else {
             !schema.key.iter().flatten().any(|key| *key == field.name)
         };
-        if !is_identifier && !tells {
+        if !is_identifier && !is_distinguishing {
             continue;
         }
 
-        let value = load(tx, &path.field(field.name.clone()), field)?;
-        if is_identifier
-            && item
-                .fields
-                .iter()
-                .any(|(name, other)| *name == field.name && *other != value)
-        {
+        let stored = load(tx, &path.field(field.name.clone()), field)?;
+        let has_other_value = item
+            .fields
+            .iter()
+            .any(|(name, value)| *name == field.name && *value != stored);
+        if is_identifier && has_other_value {
             return Ok(false);
         }
 
-        let same = |(name, other): &(_, Value)| {
-            Place::of(&row.kind, name).thing() == thing.thing() && *other == value
-        };
-        agrees |= tells && item.fields.iter().any(same);
+        if is_distinguishing {
+            shares_value |= item.fields.iter().any(|(name, value)| {
+                Place::of(&row.kind, name).thing() == group.thing() && *value == stored
+            });
+        }
     }
-    Ok(agrees)
+    Ok(shares_value)
 }
 
 /// The n-th candidate path for this name: `jean`, `jean-2`, and so on. After [`NUMBERS_MAX`] the
@@ -494,31 +622,30 @@ fn numbered(tx: &Tx<'_>, proposed: &RecordPath, number: usize) -> StoreResult<Re
         return Ok(proposed.clone());
     }
 
-    let whole = proposed.id.as_str();
-    let mut base = whole;
-    if let Some((name, count)) = whole.rsplit_once('-')
-        && count.bytes().all(|byte| byte.is_ascii_digit())
+    // If `jean-2` is proposed and `jean` exists, the count goes on from `jean`.
+    let proposed_id = proposed.id.as_str();
+    let mut base = proposed_id;
+    if let Some((name, suffix)) = proposed_id.rsplit_once('-')
+        && suffix.bytes().all(|byte| byte.is_ascii_digit())
         && let Ok(id) = RecordId::parse(name)
-        && row_of(
-            tx,
-            &RecordPath {
-                kind: kind.clone(),
-                id,
-            },
-        )?
-        .is_some()
     {
-        base = name;
+        let unnumbered = RecordPath {
+            kind: kind.clone(),
+            id,
+        };
+        if row_of(tx, &unnumbered)?.is_some() {
+            base = name;
+        }
     }
 
-    let digits = || hex(&tx.identity_tag(&kind, &number.to_be_bytes(), whole)[..6]);
+    let hash = || hex(&tx.identity_tag(&kind, &number.to_be_bytes(), proposed_id)[..6]);
     let text = if number <= NUMBERS_MAX {
         format!("{base}-{number}")
     } else {
-        format!("{base}-{}", digits())
+        format!("{base}-{}", hash())
     };
     let id = RecordId::parse(&text)
-        .or_else(|_| RecordId::parse(&digits()))
+        .or_else(|_| RecordId::parse(&hash()))
         .expect("digits are an id");
     Ok(RecordPath { kind, id })
 }

@@ -28,8 +28,10 @@ pub(super) fn is_another(tx: &Tx<'_>, record: [u8; 16], item: &ImportItem) -> St
     if kind.as_str() != PAYMENT {
         return Ok(false);
     }
-    let row = tx.packed::<RecordRow>(&Key::record(tx.kind_tag(kind), record))?;
-    row.map_or(Ok(false), |row| is_another_than(tx, &row, item))
+    match tx.packed::<RecordRow>(&Key::record(tx.kind_tag(kind), record))? {
+        Some(row) => is_another_than(tx, &row, item),
+        None => Ok(false),
+    }
 }
 
 /// Like [`is_another`], for a row that was read already.
@@ -42,55 +44,67 @@ pub(super) fn is_another_than(
         return Ok(false);
     }
 
-    let both = |name: &str| -> StoreResult<Option<[Value; 2]>> {
-        let stored = row
-            .fields
-            .iter()
-            .find(|field| field.name.as_str() == name && field.source != SOURCE_TYPED);
-        let brought = item.fields.iter().find(|(field, _)| field.as_str() == name);
-        let Some(stored) = stored else {
-            return Ok(None);
-        };
-        let Some((_, brought)) = brought else {
-            return Ok(None);
-        };
-
-        Ok(Some([
-            load(tx, &row.path().field(stored.name.clone()), stored)?,
-            brought.clone(),
-        ]))
-    };
-
-    let days = both("date")?
-        .and_then(|dates| days_apart(&dates))
+    let dates = load_both(tx, row, item, "date")?;
+    let days = dates
+        .and_then(|(stored, imported)| days_apart(&stored, &imported))
         .unwrap_or(0);
     if days > BOOKED_WITHIN {
         return Ok(true);
     }
 
-    let amounts_differ = both("amount")?.is_some_and(|[stored, brought]| stored != brought);
+    let amounts = load_both(tx, row, item, "amount")?;
+    let amounts_differ = amounts.is_some_and(|(stored, imported)| stored != imported);
     if days == 0 && !amounts_differ {
         return Ok(false);
     }
 
-    let texts = TEXTS
-        .iter()
-        .find_map(|name| both(name).transpose())
-        .transpose()?;
-    let [stored, brought] = texts
-        .map(|texts| texts.map(|text| text.to_string().to_lowercase()))
-        .unwrap_or_default();
-    let is_other_name = !is_within(&stored, &brought) && !is_within(&brought, &stored);
+    let (stored, imported) = load_payees(tx, row, item)?;
+    let is_other_payee = !is_within(&stored, &imported) && !is_within(&imported, &stored);
 
     // The first payment of the next download may have the same amount, at the same shop or at
     // another.
-    let is_counted = days > 0 && item.identity.given.as_deref().is_some_and(is_counter);
-    let is_next =
-        stored == brought || (is_other_name && !is_pending(&stored) && !is_pending(&brought));
-    Ok((is_counted && is_next) || (amounts_differ && is_other_name))
+    let may_be_next_download = days > 0 && item.identity.given.as_deref().is_some_and(is_counter);
+    let is_either_pending = is_pending(&stored) || is_pending(&imported);
+    let looks_like_next = stored == imported || (is_other_payee && !is_either_pending);
+    Ok((may_be_next_download && looks_like_next) || (amounts_differ && is_other_payee))
 }
 
-fn days_apart([one, other]: &[Value; 2]) -> Option<u64> {
+/// The stored and the imported value of a field, if there are both and the stored one was not
+/// typed.
+fn load_both(
+    tx: &Tx<'_>,
+    row: &RecordRow,
+    item: &ImportItem,
+    name: &str,
+) -> StoreResult<Option<(Value, Value)>> {
+    let stored = row
+        .fields
+        .iter()
+        .find(|field| field.name.as_str() == name && field.source != SOURCE_TYPED);
+    let imported = item.fields.iter().find(|(field, _)| field.as_str() == name);
+    let (Some(stored), Some((_, imported))) = (stored, imported) else {
+        return Ok(None);
+    };
+
+    let stored = load(tx, &row.path().field(stored.name.clone()), stored)?;
+    Ok(Some((stored, imported.clone())))
+}
+
+/// Who was paid according to the stored and to the imported payment, in lower case. Both are empty
+/// if the two share no such field.
+fn load_payees(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> StoreResult<(String, String)> {
+    for name in TEXTS {
+        if let Some((stored, imported)) = load_both(tx, row, item, name)? {
+            return Ok((
+                stored.to_string().to_lowercase(),
+                imported.to_string().to_lowercase(),
+            ));
+        }
+    }
+    Ok((String::new(), String::new()))
+}
+
+fn days_apart(one: &Value, other: &Value) -> Option<u64> {
     if one == other {
         return Some(0);
     }
@@ -99,8 +113,9 @@ fn days_apart([one, other]: &[Value; 2]) -> Option<u64> {
     Some(midnight(one)?.abs_diff(midnight(other)?) / DAY_MICROS)
 }
 
-fn is_counter(given: &str) -> bool {
-    given
+/// Whether an identifier ends in a number so small that it is probably a position in its download.
+fn is_counter(identifier: &str) -> bool {
+    identifier
         .rsplit(':')
         .next()
         .and_then(|id| id.parse::<u32>().ok())
@@ -116,11 +131,11 @@ fn is_pending(text: &str) -> bool {
 /// `lark bakery portland`.
 fn is_within(short: &str, full: &str) -> bool {
     let words = short.split(|letter: char| !letter.is_alphabetic());
-    let mut telling = words
+    let mut significant = words
         .filter(|word| word.chars().count() > 2 && *word != "pending")
         .peekable();
-    if telling.peek().is_some() {
-        telling.all(|word| full.contains(word))
+    if significant.peek().is_some() {
+        significant.all(|word| full.contains(word))
     } else {
         full.contains(short)
     }

@@ -1,9 +1,9 @@
 //! Matches the values of a newer card to the fields of an existing record.
 //!
 //! A card's second phone number arrives as `phone_2`, but positions change between exports. So a
-//! known value keeps its field, a new value replaces one that left the card (of the same sort if
+//! known value keeps its field, a new value replaces one that left the card (of the same kind if
 //! possible), and the rest get the next free number. Related fields, such as a street and its city,
-//! move together.
+//! move together as a group.
 
 use std::{
     cmp::Reverse,
@@ -61,7 +61,7 @@ pub(super) struct Place {
     number: usize,
 }
 
-/// The fields of one place, as the file has them.
+/// The fields of one group, as the file has them.
 pub(super) struct Slot {
     pub(super) place: Place,
     pub(super) fields: Vec<(FieldName, Value)>,
@@ -94,9 +94,13 @@ impl Place {
         }
 
         let (base, number, _) = parts(name.as_str());
-        let together = TOGETHER.iter().find(|(_, others)| others.contains(&base));
+        let group = TOGETHER.iter().find(|(_, members)| members.contains(&base));
+        let group_name = match group {
+            Some((group_name, _)) => group_name,
+            None => base,
+        };
         Self {
-            thing: together.map_or(base, |(first, _)| first).to_owned(),
+            thing: group_name.to_owned(),
             number,
         }
     }
@@ -109,12 +113,15 @@ impl Place {
 /// Splits a field name. For example, `phone_2.property` becomes `phone`, 2 and `.property`.
 fn parts(name: &str) -> (&str, usize, &str) {
     let (stem, rest) = name.split_at(name.find('.').unwrap_or(name.len()));
-    let numbered =
-        unnumbered(stem).and_then(|base| Some((base, stem[base.len() + 1..].parse().ok()?)));
-    let (base, number) = numbered.unwrap_or((stem, 1));
-    (base, number, rest)
+    if let Some(base) = unnumbered(stem)
+        && let Ok(number) = stem[base.len() + 1..].parse()
+    {
+        return (base, number, rest);
+    }
+    (stem, 1, rest)
 }
 
+/// A field's name with another number. `None` if that would be too long.
 fn renumbered(name: &FieldName, number: usize) -> Option<FieldName> {
     let (base, _, rest) = parts(name.as_str());
     let number = if number == 1 {
@@ -125,152 +132,154 @@ fn renumbered(name: &FieldName, number: usize) -> Option<FieldName> {
     FieldName::parse(&format!("{base}{number}{rest}")).ok()
 }
 
-/// Assigns each value of an item to a field.
+/// Groups an item's values, and numbers the groups so that they line up with those of the existing
+/// record.
 pub(super) fn arrange(
     kind: &Kind,
     fields: Vec<(FieldName, Value)>,
-    former: &impl ExistingRecord,
+    existing: &impl ExistingRecord,
 ) -> StoreResult<Vec<Slot>> {
     if !has_lists(kind) {
-        let alone = |field: (FieldName, Value)| Slot {
-            place: Place::of(kind, &field.0),
-            fields: vec![field],
+        let own_group = |(name, value)| Slot {
+            place: Place::of(kind, &name),
+            fields: vec![(name, value)],
         };
-        return Ok(fields.into_iter().map(alone).collect());
+        return Ok(fields.into_iter().map(own_group).collect());
     }
 
-    let mut slots: Vec<Slot> = Vec::new();
-    let mut known: BTreeMap<Place, usize> = BTreeMap::new();
-    for (name, value) in fields {
-        let place = Place::of(kind, &name);
-        let at = *known.entry(place.clone()).or_insert_with(|| {
-            slots.push(Slot {
-                place,
-                fields: Vec::new(),
-            });
-            slots.len() - 1
-        });
-        slots[at].fields.push((name, value));
-    }
-
-    let mut things: BTreeMap<String, Vec<Slot>> = BTreeMap::new();
-    for slot in slots {
-        things
-            .entry(slot.place.thing.clone())
-            .or_default()
-            .push(slot);
-    }
-
-    let mut there: BTreeMap<String, BTreeSet<usize>> = BTreeMap::new();
-    for name in former.names() {
-        let place = Place::of(kind, name);
-        there.entry(place.thing).or_default().insert(place.number);
+    let mut used_numbers: BTreeMap<String, BTreeSet<usize>> = BTreeMap::new();
+    for name in existing.names() {
+        let id = Place::of(kind, name);
+        used_numbers.entry(id.thing).or_default().insert(id.number);
     }
 
     let mut arranged = Vec::new();
-    for (thing, slots) in things {
-        let there = there.remove(&thing).unwrap_or_default();
-        let numbers = match there.is_empty() && slots.len() == 1 {
-            true => vec![slots[0].place.number],
-            false => numbers(&slots, &there, former)?,
+    for (group_name, groups) in group_by_name(kind, fields) {
+        let used = used_numbers.remove(&group_name).unwrap_or_default();
+        let assigned = if used.is_empty() && groups.len() == 1 {
+            vec![groups[0].place.number]
+        } else {
+            numbers(&groups, &used, existing)?
         };
-        for (mut slot, number) in slots.into_iter().zip(numbers) {
-            slot.place.number = number;
-            for (name, _) in &mut slot.fields {
+
+        for (mut group, number) in groups.into_iter().zip(assigned) {
+            group.place.number = number;
+            for (name, _) in &mut group.fields {
                 // A name that would become too long with the new number is left unchanged.
                 *name = renumbered(name, number).unwrap_or_else(|| name.clone());
             }
-            arranged.push(slot);
+            arranged.push(group);
         }
     }
     Ok(arranged)
 }
 
-/// Assigns a number to each of these slots, which all belong to one group.
+/// Collects fields into their groups. The groups of each name, such as all addresses, are in the
+/// order of the file.
+fn group_by_name(kind: &Kind, fields: Vec<(FieldName, Value)>) -> BTreeMap<String, Vec<Slot>> {
+    let mut by_name: BTreeMap<String, Vec<Slot>> = BTreeMap::new();
+    let mut indices: BTreeMap<Place, usize> = BTreeMap::new();
+    for (name, value) in fields {
+        let id = Place::of(kind, &name);
+        let groups = by_name.entry(id.thing.clone()).or_default();
+        let index = *indices.entry(id.clone()).or_insert(groups.len());
+        if index == groups.len() {
+            groups.push(Slot {
+                place: id,
+                fields: Vec::new(),
+            });
+        }
+        groups[index].fields.push((name, value));
+    }
+    by_name
+}
+
+/// Assigns a number to each of these groups, which all have one name. `used` are the numbers that
+/// the existing record has for that name.
 fn numbers(
-    slots: &[Slot],
-    there: &BTreeSet<usize>,
-    former: &impl ExistingRecord,
+    groups: &[Slot],
+    used: &BTreeSet<usize>,
+    existing: &impl ExistingRecord,
 ) -> StoreResult<Vec<usize>> {
-    let mut given: Vec<Option<usize>> = vec![None; slots.len()];
-    // There are enough numbers even if every existing one is kept for a typed value.
-    let mut free: BTreeSet<usize> = (1..=slots.len() + there.len())
-        .chain(there.iter().copied())
-        .collect();
-    free.extend(slots.iter().map(|slot| slot.place.number));
+    // There are enough numbers even if every existing one is reserved for a typed value.
+    let mut free: BTreeSet<usize> = (1..=groups.len() + used.len()).collect();
+    free.extend(used);
+    free.extend(groups.iter().map(|group| group.place.number));
 
     // Exact matches come first, then the closest ones. Labels tell equal phone numbers apart.
-    let mut alike = Vec::new();
-    for (at, slot) in slots.iter().enumerate() {
-        for number in free.iter().copied() {
-            let (common, all) = in_common(slot, number, former)?;
-            if all || (common > 0 && there.contains(&number)) {
-                alike.push((
-                    Reverse((all, common, all && number == slot.place.number)),
-                    at,
-                    number,
-                ));
+    let mut pairs = Vec::new();
+    for (index, group) in groups.iter().enumerate() {
+        for &number in &free {
+            let (common, is_exact) = in_common(group, number, existing)?;
+            if is_exact || (common > 0 && used.contains(&number)) {
+                let keeps_number = is_exact && number == group.place.number;
+                pairs.push((Reverse((is_exact, common, keeps_number)), index, number));
             }
         }
     }
-    alike.sort_unstable();
-    for (_, at, number) in alike {
-        if given[at].is_none() && free.remove(&number) {
-            given[at] = Some(number);
+    pairs.sort_unstable();
+
+    let mut matched: Vec<Option<usize>> = vec![None; groups.len()];
+    for (_, index, number) in pairs {
+        if matched[index].is_none() && free.remove(&number) {
+            matched[index] = Some(number);
         }
     }
-    let mut numbers = Vec::with_capacity(slots.len());
-    for (slot, given) in slots.iter().zip(given) {
-        let number = match given {
+
+    let mut assigned = Vec::with_capacity(groups.len());
+    for (group, matched) in groups.iter().zip(matched) {
+        let number = match matched {
             Some(number) => number,
-            None => next_free(slot, &free, former)?,
+            None => next_free(group, &free, existing)?,
         };
         free.remove(&number);
-        numbers.push(number);
+        assigned.push(number);
     }
-    Ok(numbers)
+    Ok(assigned)
 }
 
-/// Picks a free number for a slot. The first value may replace any earlier one, but a further value
-/// never replaces a typed one.
+/// Picks a free number for a group, preferably its own. The first value may replace any earlier
+/// one, but a further value never replaces a typed one.
 fn next_free(
-    slot: &Slot,
+    group: &Slot,
     free: &BTreeSet<usize>,
-    former: &impl ExistingRecord,
+    existing: &impl ExistingRecord,
 ) -> StoreResult<usize> {
-    let own = slot.place.number;
-    for number in free
-        .contains(&own)
-        .then_some(own)
-        .into_iter()
-        .chain(free.iter().copied())
-    {
-        let mut is_typed = false;
-        for (name, _) in &slot.fields {
-            is_typed |=
-                renumbered(name, number).map_or(Ok(false), |name| former.is_typed(&name))?;
+    let own = group.place.number;
+    let preferred = free.get(&own);
+    for &number in preferred.into_iter().chain(free) {
+        let mut replaces_typed = false;
+        for (name, _) in &group.fields {
+            if let Some(name) = renumbered(name, number) {
+                replaces_typed |= existing.is_typed(&name)?;
+            }
         }
-        if !is_typed || (own, number) == (1, 1) {
+
+        if !replaces_typed || (own == 1 && number == 1) {
             return Ok(number);
         }
     }
     Ok(own)
 }
 
-/// How many of a slot's values are stored at this number, and whether all of them are, labels
+/// How many of a group's values are stored at this number, and whether all of them are, labels
 /// aside.
 fn in_common(
-    slot: &Slot,
+    group: &Slot,
     number: usize,
-    former: &impl ExistingRecord,
+    existing: &impl ExistingRecord,
 ) -> StoreResult<(usize, bool)> {
     let mut common = 0;
-    let mut all = true;
-    for (name, value) in &slot.fields {
-        let is_there =
-            renumbered(name, number).map_or(Ok(false), |name| former.knows(&name, value))?;
-        common += usize::from(is_there);
-        all &= is_there || name.as_str().contains('.');
+    let mut has_all = true;
+    for (name, value) in &group.fields {
+        let is_label = name.as_str().contains('.');
+        if let Some(name) = renumbered(name, number)
+            && existing.knows(&name, value)?
+        {
+            common += 1;
+        } else if !is_label {
+            has_all = false;
+        }
     }
-    Ok((common, all && common > 0))
+    Ok((common, has_all && common > 0))
 }

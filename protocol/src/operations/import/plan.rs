@@ -4,7 +4,7 @@
 //! the other would open and rewrite three packs for each. A plan computes all tags first, and goes
 //! through them in the store's order:
 //!
-//! 1. It looks which of the proposed records exist.
+//! 1. It checks which of the proposed records exist.
 //! 2. It looks up all marks. An item is [`Settled`] if matching could only give it the record that
 //!    it proposes.
 //! 3. It stores the marks that settled items lack. A mark without its record counts as unknown, so
@@ -17,14 +17,13 @@
 #[cfg(test)]
 mod tests;
 
-use super::{matching::Marks, own_card};
+use super::{matching::Marks, own_card, read_subject};
 use crate::{
     model::{
         limits::{IMPORT_LOOKUPS_MAX, IMPORT_STEPS_MIN, STEP_WRITES_MAX},
-        path::Kind,
+        path::{Kind, RecordPath},
         schema::Schema,
     },
-    peer::about,
     record::{
         self,
         identities::{self, Given, Known},
@@ -65,7 +64,7 @@ enum Stage {
 #[derive(Debug)]
 struct Item {
     record: Settled,
-    /// The index of its identifier in `givens`.
+    /// The index of its identifier in the plan's list of them.
     given: Option<u32>,
     /// Its record exists, or once did.
     is_used: bool,
@@ -79,6 +78,7 @@ struct Mark {
     item: u32,
     /// Whether importing its item stores it. The other marks are only looked up.
     is_kept: bool,
+    /// Whether the store has it already, and it leads to the item's record.
     is_stored: bool,
 }
 
@@ -92,54 +92,16 @@ impl Task for Tagging {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Plan> {
         let Self(mut plan, items) = self;
-        let me = own_card();
-        let mut last: Option<(&Kind, [u8; 8])> = None;
+        let own_card = own_card();
+        let mut previous: Option<(&Kind, [u8; 8])> = None;
         for item in &items {
-            let known = last.filter(|(kind, _)| **kind == item.record.kind);
-            let kind = known.map_or_else(|| tx.kind_tag(&item.record.kind), |(_, tag)| tag);
-            last = Some((&item.record.kind, kind));
-            let said = item
-                .about
-                .as_ref()
-                .map(|word| about::read(tx, word, about::Origin::File))
-                .transpose()?;
-            let marks = Marks::of(tx, &item.record.kind, &item.identity, said);
-            let index = number(plan.items.len());
-
-            let mark = |is_kept| {
-                move |tag| Mark {
-                    tag,
-                    item: index,
-                    is_kept,
-                    is_stored: false,
-                }
+            // Neighbouring items are usually of one kind, whose tag is then computed once.
+            let kind_tag = match previous {
+                Some((kind, tag)) if *kind == item.record.kind => tag,
+                _ => tx.kind_tag(&item.record.kind),
             };
-
-            plan.marks
-                .extend(marks.kept.iter().copied().map(mark(true)));
-            plan.marks
-                .extend(marks.only_looked_up(tx, item, said).map(mark(false)));
-            let given = marks.given.map(|_| number(plan.givens.len()));
-            plan.givens.extend(marks.given);
-            let record = Settled {
-                kind,
-                tag: tx.record_tag(&item.record),
-            };
-
-            // An item with only former keys is not known by its path, and leaves no mark by which
-            // it would be.
-            let has_no_mark = marks.kept.is_empty() && !item.identity.likely.is_empty();
-            // A path that is made of a name may go to a namesake before the record is written, and
-            // a stored mark would then lead to that other person.
-            let is_named =
-                Schema::of(&item.record.kind).is_some_and(|schema| !schema.key.is_empty());
-            let is_open = item.record == me || has_no_mark || is_named;
-            plan.items.push(Item {
-                record,
-                given,
-                is_used: false,
-                is_open,
-            });
+            previous = Some((&item.record.kind, kind_tag));
+            plan.add_item(tx, item, kind_tag, &own_card)?;
         }
         Ok(plan)
     }
@@ -155,7 +117,8 @@ impl Plan {
         }
     }
 
-    /// Brings the tags into the store's order. It takes too long for a step.
+    /// Brings the tags into the store's order, and finds the items that compete for a record or a
+    /// mark. It takes too long for a step, so the caller runs it outside the engine.
     #[must_use]
     pub fn sorted(mut self) -> Self {
         let Self {
@@ -171,7 +134,8 @@ impl Plan {
         });
 
         for pair in order.windows(2) {
-            let [one, other] = [pair[0] as usize, pair[1] as usize];
+            let one = pair[0] as usize;
+            let other = pair[1] as usize;
             if items[one].record == items[other].record {
                 items[one].is_open = true;
                 items[other].is_open = true;
@@ -179,18 +143,19 @@ impl Plan {
         }
 
         marks.sort_unstable_by_key(|mark| u128::from_be_bytes(mark.tag));
-        for same in marks.chunk_by(|one, other| one.tag == other.tag) {
+        for same_tag in marks.chunk_by(|one, other| one.tag == other.tag) {
             // One item would find what another stores.
-            if same.iter().any(|mark| mark.item != same[0].item)
-                && same.iter().any(|mark| mark.is_kept)
-            {
-                same.iter()
-                    .for_each(|mark| items[mark.item as usize].is_open = true);
+            let is_shared = same_tag.iter().any(|mark| mark.item != same_tag[0].item);
+            if is_shared && same_tag.iter().any(|mark| mark.is_kept) {
+                for mark in same_tag {
+                    items[mark.item as usize].is_open = true;
+                }
             }
         }
         self
     }
 
+    /// Whether all stages have run, so that [`Self::into_order`] can be called.
     #[must_use]
     pub fn is_ready(&self) -> bool {
         self.stage == Stage::Ready
@@ -206,31 +171,98 @@ impl Plan {
             order,
             ..
         } = self;
+        // The marks are most of a plan's memory.
         drop(marks);
-        let mut placed = Vec::with_capacity(order.len());
-        for is_open in [false, true] {
-            let these = order.iter().map(|index| (*index, &items[*index as usize]));
-            let these = these.filter(|(_, item)| item.is_open == is_open);
-            placed.extend(these.map(|(index, item)| (index, (!is_open).then_some(item.record))));
+
+        let mut ordered = Vec::with_capacity(order.len());
+        for &index in &order {
+            let item = &items[index as usize];
+            if !item.is_open {
+                ordered.push((index, Some(item.record)));
+            }
         }
-        placed
+        for &index in &order {
+            if items[index as usize].is_open {
+                ordered.push((index, None));
+            }
+        }
+        ordered
     }
 
-    fn find_record(&mut self, tx: &Tx<'_>, place: usize) -> StoreResult<()> {
-        let item = &mut self.items[self.order[place] as usize];
+    /// Adds an item with its tags and marks.
+    fn add_item(
+        &mut self,
+        tx: &Tx<'_>,
+        item: &ImportItem,
+        kind_tag: [u8; 8],
+        own_card: &RecordPath,
+    ) -> StepResult<()> {
+        let subject = read_subject(tx, item)?;
+        let marks = Marks::of(tx, &item.record.kind, &item.identity, subject);
+        let index = number(self.items.len());
+        for &tag in &marks.kept {
+            self.marks.push(Mark {
+                tag,
+                item: index,
+                is_kept: true,
+                is_stored: false,
+            });
+        }
+        for tag in marks.only_looked_up(tx, item, subject) {
+            self.marks.push(Mark {
+                tag,
+                item: index,
+                is_kept: false,
+                is_stored: false,
+            });
+        }
+
+        let mut identifier_index = None;
+        if let Some(identifier) = marks.given {
+            identifier_index = Some(number(self.givens.len()));
+            self.givens.push(identifier);
+        }
+
+        // An item with only former keys is not known by its path, and leaves no mark by which it
+        // would be.
+        let has_no_mark = marks.kept.is_empty() && !item.identity.likely.is_empty();
+        // A path that is made of a name may go to a namesake before the record is written, and a
+        // stored mark would then lead to that other person.
+        let is_named = Schema::of(&item.record.kind).is_some_and(|schema| !schema.key.is_empty());
+        self.items.push(Item {
+            record: Settled {
+                kind: kind_tag,
+                tag: tx.record_tag(&item.record),
+            },
+            given: identifier_index,
+            is_used: false,
+            is_open: item.record == *own_card || has_no_mark || is_named,
+        });
+        Ok(())
+    }
+
+    /// Notes whether the proposed record of the item at this position of the order exists, or once
+    /// did.
+    fn find_record(&mut self, tx: &Tx<'_>, position: usize) -> StoreResult<()> {
+        let item = &mut self.items[self.order[position] as usize];
         item.is_used = !record::is_unused(tx, item.record.kind, item.record.tag)?;
         Ok(())
     }
 
-    fn find_mark(&mut self, tx: &Tx<'_>, place: usize) -> StoreResult<()> {
-        let own = self.known(place);
-        let mark = &mut self.marks[place];
+    /// Looks up one mark. If it could lead its item to any record but the proposed one, the item
+    /// needs matching.
+    fn find_mark(&mut self, tx: &Tx<'_>, position: usize) -> StoreResult<()> {
+        let proposed = self.known(position);
+        let mark = &mut self.marks[position];
         let item = &mut self.items[mark.item as usize];
         match identities::of(tx, mark.tag)?[..] {
-            // Whether a record that this mark does not know is the item's, only its fields can
-            // tell.
+            // If the record exists but this mark does not lead to it, only its fields can show
+            // whether it is the item's.
             [] => item.is_open |= mark.is_kept && item.is_used,
-            [known] if known.record == own.record && (own.given.is_none() || known == own) => {
+            [stored]
+                if stored.record == proposed.record
+                    && (proposed.given.is_none() || stored == proposed) =>
+            {
                 mark.is_stored = true
             }
             _ => item.is_open = true,
@@ -238,17 +270,18 @@ impl Plan {
         Ok(())
     }
 
-    fn store_mark(&self, tx: &mut Tx<'_>, place: usize) -> StoreResult<()> {
-        let mark = &self.marks[place];
+    /// Stores one mark of a settled item, unless the store has it already.
+    fn store_mark(&self, tx: &mut Tx<'_>, position: usize) -> StoreResult<()> {
+        let mark = &self.marks[position];
         if !mark.is_kept || mark.is_stored || self.items[mark.item as usize].is_open {
             return Ok(());
         }
-        identities::note(tx, mark.tag, self.known(place))
+        identities::note(tx, mark.tag, self.known(position))
     }
 
     /// What a mark leads to once its item is imported as it proposes.
-    fn known(&self, place: usize) -> Known {
-        let item = &self.items[self.marks[place].item as usize];
+    fn known(&self, position: usize) -> Known {
+        let item = &self.items[self.marks[position].item as usize];
         Known {
             record: item.record.tag,
             given: item.given.map(|index| self.givens[index as usize]),
@@ -261,33 +294,34 @@ impl Task for Plan {
     type Output = Self;
 
     fn run(mut self, tx: &mut Tx<'_>) -> StepResult<Self> {
-        let marks = self.marks.len();
-        let (count, most, following) = match self.stage {
+        let mark_count = self.marks.len();
+        let (total, step_size, next_stage) = match self.stage {
             Stage::FindingRecords => (self.order.len(), IMPORT_LOOKUPS_MAX, Stage::FindingMarks),
-            Stage::FindingMarks if self.dry_run => (marks, IMPORT_LOOKUPS_MAX, Stage::Ready),
-            Stage::FindingMarks => (marks, IMPORT_LOOKUPS_MAX, Stage::StoringMarks),
-            Stage::StoringMarks => (
-                marks,
-                (marks / IMPORT_STEPS_MIN).clamp(STEP_WRITES_MAX / 2, 2 * IMPORT_LOOKUPS_MAX),
-                Stage::Ready,
-            ),
+            Stage::FindingMarks if self.dry_run => (mark_count, IMPORT_LOOKUPS_MAX, Stage::Ready),
+            Stage::FindingMarks => (mark_count, IMPORT_LOOKUPS_MAX, Stage::StoringMarks),
+            Stage::StoringMarks => {
+                let step_size = (mark_count / IMPORT_STEPS_MIN)
+                    .clamp(STEP_WRITES_MAX / 2, 2 * IMPORT_LOOKUPS_MAX);
+                (mark_count, step_size, Stage::Ready)
+            }
             Stage::Ready => return Ok(self),
         };
-        let end = count.min(self.next + most);
 
-        for place in self.next..end {
+        let end = total.min(self.next + step_size);
+        for position in self.next..end {
             match self.stage {
-                Stage::FindingRecords => self.find_record(tx, place)?,
-                Stage::FindingMarks => self.find_mark(tx, place)?,
-                Stage::StoringMarks | Stage::Ready => self.store_mark(tx, place)?,
+                Stage::FindingRecords => self.find_record(tx, position)?,
+                Stage::FindingMarks => self.find_mark(tx, position)?,
+                Stage::StoringMarks | Stage::Ready => self.store_mark(tx, position)?,
             }
         }
 
-        (self.stage, self.next) = if end == count {
-            (following, 0)
+        if end == total {
+            self.stage = next_stage;
+            self.next = 0;
         } else {
-            (self.stage, end)
-        };
+            self.next = end;
+        }
         Ok(self)
     }
 }

@@ -6,7 +6,10 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{hold_back, holders::Holders};
+use super::{
+    hold_back,
+    holders::{FieldIs, Holders},
+};
 use crate::{
     model::{
         codec::Coded,
@@ -35,12 +38,14 @@ use crate::{
     },
 };
 
+/// The stored summary of one import.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct ImportRow {
     at: Timestamp,
     sources: Vec<String>,
     new: u64,
     changed: u64,
+    /// How many page rows it has left.
     pages: u32,
     undone: Option<Timestamp>,
 }
@@ -67,6 +72,7 @@ pub(super) struct Wrote {
     pub(super) fields: Vec<FieldChange>,
 }
 
+/// What undoing the change of one field needs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct FieldChange {
     pub(super) field: [u8; 8],
@@ -90,16 +96,18 @@ impl FieldChange {
 }
 
 impl ImportRow {
+    /// Adds one step's counts to an import's summary, and stores its changes in pages that one step
+    /// can undo.
     pub(super) fn add(
         tx: &mut Tx<'_>,
         id: ImportId,
         source: String,
         counts: &ImportCounts,
-        wrote: &[Wrote],
+        changes: &[Wrote],
     ) -> StoreResult<()> {
         let at = tx.wall();
-        let known: Option<Self> = tx.get(&Key::import(id))?;
-        let mut row = known.unwrap_or(Self {
+        let stored: Option<Self> = tx.get(&Key::import(id))?;
+        let mut row = stored.unwrap_or(Self {
             at,
             sources: Vec::new(),
             new: 0,
@@ -114,15 +122,13 @@ impl ImportRow {
             row.sources.push(source.clone());
         }
 
-        for some in wrote.chunks(UNDONE_PER_STEP_MAX) {
-            tx.put(
-                &Key::import_page(id, row.pages),
-                &PageRow {
-                    at,
-                    source: source.clone(),
-                    wrote: some.to_vec(),
-                },
-            );
+        for chunk in changes.chunks(UNDONE_PER_STEP_MAX) {
+            let page = PageRow {
+                at,
+                source: source.clone(),
+                wrote: chunk.to_vec(),
+            };
+            tx.put(&Key::import_page(id, row.pages), &page);
             row.pages += 1;
         }
 
@@ -153,6 +159,7 @@ impl ImportRow {
 /// Lists what each import brought, newest first. An unknown cursor is refused.
 #[derive(Debug)]
 pub struct Imports {
+    /// The page to list. Its cursor is an import's full id.
     pub page: Page,
 }
 
@@ -163,14 +170,15 @@ impl Task for Imports {
         let rows = tx.scan_all::<ImportRow>(&Key::table(Table::Imports))?;
         let mut items: Vec<ImportView> = rows
             .into_iter()
-            .map(|(key, row)| row.view(ImportId::from_bytes(key.sixteen(0))))
+            .map(|(key, row)| row.view(key.import_id()))
             .collect();
         items.sort_by_key(|import| std::cmp::Reverse((import.at, import.import)));
         if let Some(after) = &self.page.after {
-            let place = items
+            let index = items
                 .iter()
-                .position(|import| import.import.long() == *after);
-            items.drain(..=place.ok_or_else(|| Refusal::NoSuchImport { id: after.clone() })?);
+                .position(|import| import.import.long() == *after)
+                .ok_or_else(|| Refusal::NoSuchImport { id: after.clone() })?;
+            items.drain(..=index);
         }
 
         Ok(self
@@ -179,124 +187,93 @@ impl Task for Imports {
     }
 }
 
-fn named(tx: &Tx<'_>, beginning: &str) -> StepResult<(ImportId, ImportRow)> {
+/// Finds the one import whose id has this prefix.
+fn named(tx: &Tx<'_>, prefix: &str) -> StepResult<(ImportId, ImportRow)> {
     let unknown = || Refusal::NoSuchImport {
-        id: beginning.to_owned(),
+        id: prefix.to_owned(),
     };
-    let bytes = ImportId::beginning(beginning).ok_or_else(unknown)?;
-    let mut fitting = tx.scan_all::<ImportRow>(&Key::imports(&bytes))?;
-    fitting.retain(|(key, _)| {
-        ImportId::from_bytes(key.sixteen(0))
-            .long()
-            .starts_with(beginning)
-    });
+    let bytes = ImportId::beginning(prefix).ok_or_else(unknown)?;
 
-    if fitting.len() > 1 {
-        return Err(Refusal::ambiguous(
-            beginning,
-            fitting
-                .iter()
-                .map(|(key, _)| ImportId::from_bytes(key.sixteen(0)).long()),
-        )
-        .into());
+    let mut matches = Vec::new();
+    for (key, row) in tx.scan_all::<ImportRow>(&Key::imports(&bytes))? {
+        let id = key.import_id();
+        if id.long().starts_with(prefix) {
+            matches.push((id, row));
+        }
     }
 
-    let (key, row) = fitting.pop().ok_or_else(unknown)?;
-    Ok((ImportId::from_bytes(key.sixteen(0)), row))
+    if matches.len() > 1 {
+        let ids = matches.iter().map(|(id, _)| id.long());
+        return Err(Refusal::ambiguous(prefix, ids).into());
+    }
+    Ok(matches.pop().ok_or_else(unknown)?)
 }
 
 /// What undoing a page did.
 #[derive(Debug)]
 pub struct Undone {
+    /// What the user is shown, with the cursor of the next page.
     pub view: UndoneView,
+    /// The fields that got their former values back.
     pub written: Vec<Written>,
+    /// The records and fields that were removed.
     pub gone: Vec<Gone>,
 }
 
-/// Undoes the newest page of an import after `after`. Changes to lent fields wait for the person's
-/// consent.
+/// Undoes one page of the import whose id has this prefix: the newest, or the next older than the
+/// page `after`. Changes to lent fields wait for the person's consent.
+///
+/// # Errors
+/// It is refused if the prefix names no single import, or one that is undone already.
 pub fn undo(
     tx: &mut Tx<'_>,
-    beginning: &str,
+    id_prefix: &str,
     consent: Consent,
     after: Option<u32>,
 ) -> StepResult<Undone> {
-    let (id, mut import) = named(tx, beginning)?;
+    let (id, mut import) = named(tx, id_prefix)?;
     if let Some(at) = import.undone {
         return Err(Refusal::ImportIsUndone { id: id.long(), at }.into());
     }
 
-    let all = Key::import_pages_of(id);
+    let all_pages = Key::import_pages_of(id);
     let start = after.map(|page| Key::import_page(id, page));
-    let mut pages = tx.scan::<PageRow>(&all, start.as_ref(), 2)?.into_iter();
-    let mut undoing = Undoing {
-        holders: Holders::of(tx)?,
-        consent,
-        held: ImportedView::default(),
-        written: Vec::new(),
-        gone: Vec::new(),
-        removed: 0,
-        restored: 0,
-        kept: 0,
-    };
+    // The second page only shows whether one follows.
+    let mut pages = tx
+        .scan::<PageRow>(&all_pages, start.as_ref(), 2)?
+        .into_iter();
+    let mut undoing = Undoing::new(tx, consent)?;
+
     let mut next = None;
-
-    if let Some((key, mut page)) = pages.next() {
-        let mut waiting = Vec::new();
-        for wrote in std::mem::take(&mut page.wrote).into_iter().rev() {
-            if !undoing.take_back(tx, &page, &wrote)? {
-                waiting.insert(0, wrote);
-            }
+    if let Some((key, page)) = pages.next() {
+        undoing.undo_page(tx, &key, page)?;
+        if pages.next().is_some() {
+            next = Some(page_of(&key));
         }
-
-        if waiting.is_empty() {
-            tx.delete(&key);
-        } else {
-            tx.put(
-                &key,
-                &PageRow {
-                    wrote: waiting,
-                    ..page
-                },
-            );
-        }
-        next = pages.next().map(|_| page_of(&key));
     }
 
-    if next.is_none() && !tx.has_any(&all)? {
+    if next.is_none() && !tx.has_any(&all_pages)? {
         import.undone = Some(tx.wall());
         tx.put(&Key::import(id), &import);
     }
 
-    let Undoing {
-        held,
-        written,
-        gone,
-        removed,
-        restored,
-        kept,
-        ..
-    } = undoing;
-    let held_back = held.held_back;
-    let held_back_more = held.held_back_more;
-
     let view = UndoneView {
         import: import.view(id),
-        removed,
-        restored,
-        kept,
-        held_back,
-        held_back_more,
+        removed: undoing.removed,
+        restored: undoing.restored,
+        kept: undoing.kept,
+        held_back: undoing.held.held_back,
+        held_back_more: undoing.held.held_back_more,
         next,
     };
-
     Ok(Undone {
         view,
-        written,
-        gone,
+        written: undoing.written,
+        gone: undoing.gone,
     })
 }
 
+/// The number of a page. Its key holds the complement, so that the newest page sorts first.
 fn page_of(key: &Key) -> u32 {
     let bytes = key
         .as_bytes()
@@ -305,121 +282,221 @@ fn page_of(key: &Key) -> u32 {
     u32::MAX - u32::from_be_bytes(*bytes)
 }
 
+impl PageRow {
+    /// Whether a field is still as this page left it.
+    fn is_last_writer_of(&self, field: &FieldRow) -> bool {
+        field.at == self.at && field.source == self.source
+    }
+}
+
+/// A change of one field that can still be undone.
+struct Revert<'a> {
+    change: &'a FieldChange,
+    /// `None` if the import removed the field.
+    current: Option<&'a FieldRow>,
+    /// `None` if the import added the field.
+    former: Option<FieldRow>,
+}
+
+/// The changes to a record that nothing has superseded since the import.
+fn find_reverts<'a>(
+    tx: &Tx<'_>,
+    page: &PageRow,
+    entry: &'a Wrote,
+    row: &'a RecordRow,
+) -> StoreResult<Vec<Revert<'a>>> {
+    let mut reverts = Vec::new();
+    for change in &entry.fields {
+        let current = row
+            .fields
+            .iter()
+            .find(|field| tx.field_tag(&field.name) == change.field);
+        let is_untouched = match current {
+            Some(field) => !change.gone && page.is_last_writer_of(field),
+            None => change.gone,
+        };
+
+        let former = match change.before {
+            Some(version) => {
+                tx.get::<VersionRow>(&Key::version(entry.record, change.field, version))?
+            }
+            None => None,
+        };
+        // If the person removed the field, its history is gone too.
+        let has_history = former.is_some() == change.before.is_some();
+        if is_untouched && has_history {
+            reverts.push(Revert {
+                change,
+                current,
+                former: former.map(|version| version.0),
+            });
+        }
+    }
+    Ok(reverts)
+}
+
+/// The state of undoing one page.
 struct Undoing {
     holders: Holders,
     consent: Consent,
+    /// Only its list of held-back changes is used.
     held: ImportedView,
     written: Vec<Written>,
     gone: Vec<Gone>,
+    /// How many records were removed.
     removed: u64,
+    /// How many records got former values back.
     restored: u64,
+    /// How many records were left as they are, because they changed since the import.
     kept: u64,
 }
 
 impl Undoing {
+    fn new(tx: &Tx<'_>, consent: Consent) -> StoreResult<Self> {
+        Ok(Self {
+            holders: Holders::of(tx)?,
+            consent,
+            held: ImportedView::default(),
+            written: Vec::new(),
+            gone: Vec::new(),
+            removed: 0,
+            restored: 0,
+            kept: 0,
+        })
+    }
+
+    /// Undoes a page's changes, newest first. Those that wait for consent stay in its row.
+    fn undo_page(&mut self, tx: &mut Tx<'_>, key: &Key, mut page: PageRow) -> StepResult<()> {
+        let mut waiting = Vec::new();
+        for entry in std::mem::take(&mut page.wrote).into_iter().rev() {
+            if !self.take_back(tx, &page, &entry)? {
+                waiting.insert(0, entry);
+            }
+        }
+
+        if waiting.is_empty() {
+            tx.delete(key);
+        } else {
+            page.wrote = waiting;
+            tx.put(key, &page);
+        }
+        Ok(())
+    }
+
     /// Undoes the changes to one record. Returns `false` if that has to wait for consent.
-    fn take_back(&mut self, tx: &mut Tx<'_>, page: &PageRow, wrote: &Wrote) -> StepResult<bool> {
-        let is_as_left = |field: &FieldRow| field.at == page.at && field.source == page.source;
-        let Some(row) = tx.packed::<RecordRow>(&Key::record(wrote.kind, wrote.record))? else {
-            return Ok(true);
-        };
-        let record = row.path();
-        if wrote.made {
-            if !row.fields.iter().all(is_as_left) {
-                self.kept += 1;
-                return Ok(true);
-            }
-
-            let all = row.fields.iter().map(|field| (field, None)).collect();
-            if self.has_to_wait(tx, &record, all)? {
-                return Ok(false);
-            }
-
-            let whose = about::audience(tx, &record)?;
-            let fields = take_out(tx, &record, None)?;
-            let mut brought = ImportDigests::load(tx, wrote.record)?;
-            brought.forget();
-            brought.save(tx);
-            self.gone.push(Gone {
-                record,
-                whose,
-                fields,
-            });
-            self.removed += 1;
-            return Ok(true);
+    fn take_back(&mut self, tx: &mut Tx<'_>, page: &PageRow, entry: &Wrote) -> StepResult<bool> {
+        match tx.packed::<RecordRow>(&Key::record(entry.kind, entry.record))? {
+            None => Ok(true),
+            Some(row) if entry.made => self.undo_creation(tx, page, entry, &row),
+            Some(row) => self.undo_changes(tx, page, entry, &row),
         }
+    }
 
-        let mut changes = Vec::new();
-        for change in &wrote.fields {
-            let present = row
-                .fields
-                .iter()
-                .find(|field| tx.field_tag(&field.name) == change.field);
-            let is_as_left = if change.gone {
-                present.is_none()
-            } else {
-                present.is_some_and(is_as_left)
-            };
-
-            let former = match change.before {
-                Some(version) => {
-                    tx.get::<VersionRow>(&Key::version(wrote.record, change.field, version))?
-                }
-                None => None,
-            };
-
-            // If the person removed the field, its history is gone too.
-            if is_as_left && former.is_some() == change.before.is_some() {
-                changes.push((change, present, former.map(|row| row.0)));
-            }
-        }
-        if changes.is_empty() {
+    /// Removes a record that the import created, unless it changed since. Returns `false` if that
+    /// has to wait for consent.
+    fn undo_creation(
+        &mut self,
+        tx: &mut Tx<'_>,
+        page: &PageRow,
+        entry: &Wrote,
+        row: &RecordRow,
+    ) -> StepResult<bool> {
+        if !row.fields.iter().all(|field| page.is_last_writer_of(field)) {
             self.kept += 1;
             return Ok(true);
         }
-        let touched = changes.iter().filter_map(|(_, present, former)| {
-            Some((present.or(former.as_ref())?, former.as_ref()))
-        });
-        if self.has_to_wait(tx, &record, touched.collect())? {
+
+        let record = row.path();
+        let removals = row.fields.iter().map(|field| (field, None)).collect();
+        if self.has_to_wait(tx, &record, removals)? {
             return Ok(false);
         }
-        let mut added = Vec::new();
-        let mut writing = Writing::of(tx, &record, Some(row.clone()), Tombstones::None)?;
-        let mut brought = ImportDigests::load(tx, wrote.record)?;
-        for (change, present, former) in changes {
-            match former {
-                Some(former) => {
-                    let value = load(tx, &record.field(former.name.clone()), &former)?;
-                    self.written.push(writing.put(
-                        tx,
-                        &former.name,
-                        value,
-                        &former.source,
-                        former.at,
-                    )?);
-                }
-                None => added.extend(present.map(|field| field.name.clone())),
-            }
-            brought.put(change.field, change.brought);
+
+        self.remove(tx, &record, None)?;
+        let mut digests = ImportDigests::load(tx, entry.record)?;
+        digests.forget();
+        digests.save(tx);
+        self.removed += 1;
+        Ok(true)
+    }
+
+    /// Gives a record's fields their former values back, and removes those that the import added.
+    /// Returns `false` if that has to wait for consent.
+    fn undo_changes(
+        &mut self,
+        tx: &mut Tx<'_>,
+        page: &PageRow,
+        entry: &Wrote,
+        row: &RecordRow,
+    ) -> StepResult<bool> {
+        let reverts = find_reverts(tx, page, entry, row)?;
+        if reverts.is_empty() {
+            self.kept += 1;
+            return Ok(true);
         }
-        writing.brought = Some(brought);
-        let more = writing.finish(tx)?;
-        add(tx, more)?;
-        for name in added {
-            let whose = about::audience(tx, &record)?;
-            let fields = take_out(tx, &record, Some(&name))?;
-            self.gone.push(Gone {
-                record: record.clone(),
-                whose,
-                fields,
-            });
+
+        let record = row.path();
+        let mut affected = Vec::new();
+        for Revert {
+            current, former, ..
+        } in &reverts
+        {
+            if let Some(field) = current.or(former.as_ref()) {
+                affected.push((field, former.as_ref()));
+            }
+        }
+        if self.has_to_wait(tx, &record, affected)? {
+            return Ok(false);
+        }
+
+        let mut writing = Writing::of(tx, &record, Some(row.clone()), Tombstones::None)?;
+        let mut digests = ImportDigests::load(tx, entry.record)?;
+        let mut added_fields = Vec::new();
+        for Revert {
+            change,
+            current,
+            former,
+        } in reverts
+        {
+            if let Some(former) = former {
+                let value = load(tx, &record.field(former.name.clone()), &former)?;
+                let written = writing.put(tx, &former.name, value, &former.source, former.at)?;
+                self.written.push(written);
+            } else if let Some(current) = current {
+                added_fields.push(&current.name);
+            }
+            digests.put(change.field, change.brought);
+        }
+        writing.brought = Some(digests);
+        let counts = writing.finish(tx)?;
+        add(tx, counts)?;
+
+        for name in added_fields {
+            self.remove(tx, &record, Some(name))?;
         }
         self.restored += 1;
         Ok(true)
     }
 
-    /// Whether any of these fields is lent while consent is missing. Each comes with the version
-    /// that would replace it.
+    /// Removes one field, or the whole record, and notes it for its holders.
+    fn remove(
+        &mut self,
+        tx: &mut Tx<'_>,
+        record: &RecordPath,
+        field: Option<&FieldName>,
+    ) -> StepResult<()> {
+        let whose = about::audience(tx, record)?;
+        let fields = take_out(tx, record, field)?;
+        self.gone.push(Gone {
+            record: record.clone(),
+            whose,
+            fields,
+        });
+        Ok(())
+    }
+
+    /// Holds the changes back, and returns `true`, if any of these fields is lent while consent is
+    /// missing. Each field comes with the version that would replace it.
     fn has_to_wait(
         &mut self,
         tx: &Tx<'_>,
@@ -431,11 +508,16 @@ impl Undoing {
         }
 
         let mut held = Vec::new();
-        for (field, then) in fields {
+        for (field, replacement) in fields {
             let path = record.field(field.name.clone());
-            for peer in self.holders.named(tx, &path, true, HELD_BACK_MAX)? {
+            for peer in self
+                .holders
+                .named(tx, &path, FieldIs::Existing, HELD_BACK_MAX)?
+            {
                 let now = crate::record::present(tx, &path)?.map(|present| present.value);
-                let then = then.map(|then| load(tx, &path, then)).transpose()?;
+                let then = replacement
+                    .map(|former| load(tx, &path, former))
+                    .transpose()?;
                 held.push(HeldBackView {
                     path: path.clone(),
                     peer,

@@ -1,8 +1,8 @@
 //! Writes and reads the extras of `Resumed`, the first entry of a log after a restore
 //! (`docs/PROTOCOL.md` §7.2).
 //!
-//! It is the only entry that is taken from a paused peer. So it carries all that may end the pause,
-//! and the boxes at which the peer is reached meanwhile.
+//! It is the only entry that is accepted from a paused peer. So it carries all that may end the
+//! pause, and the mailboxes at which the peer is reached meanwhile.
 
 use allod_crypto::SigningIdentity;
 
@@ -30,11 +30,17 @@ pub(super) fn write_restored(
     statement: &Resumed,
     signer: Option<&SigningIdentity>,
 ) -> StepResult<()> {
-    let own = log::own(tx, peer)?.log;
-    let offer = Incarnation::of(tx, peer)?.and_then(|row| row.offer(own));
-    let proof = signer
-        .zip(offer)
-        .map(|(signer, offer)| RestoreProof::new(signer, &peer.tag, peer.side.role(), &offer));
+    let own_log = log::own(tx, peer)?.log;
+    let offer = Incarnation::of(tx, peer)?.and_then(|row| row.offer(own_log));
+    let proof = match (signer, offer) {
+        (Some(signer), Some(offer)) => Some(RestoreProof::new(
+            signer,
+            &peer.tag,
+            peer.side.role(),
+            &offer,
+        )),
+        _ => None,
+    };
     write(tx, peer, statement, Extras::of(proof.as_ref()))
 }
 
@@ -52,6 +58,8 @@ pub(super) fn write_answer(
     write(tx, peer, statement, Extras::of(proof.as_ref()))
 }
 
+/// Appends the statement as our log's first entry, with these extras and the sweeps that we have
+/// already applied.
 fn write(
     tx: &mut Tx<'_>,
     peer: &Relationship,
@@ -62,7 +70,7 @@ fn write(
     capability_entries::begin_log_with(tx, peer, statement, extras)
 }
 
-/// What the first entry of an offered log shows, before the offer is taken.
+/// What the first entry of an offered log shows, before the offer is accepted.
 pub(crate) struct Beginning {
     /// How far its writer has our log.
     pub(super) acknowledged: Acknowledged,
@@ -73,6 +81,7 @@ pub(crate) struct Beginning {
 }
 
 impl Beginning {
+    /// Opens the first entry of an offered log, and verifies the proofs in it.
     pub(crate) fn open(
         tx: &Tx<'_>,
         peer: &Relationship,
@@ -87,20 +96,21 @@ impl Beginning {
         let restore_proof = extras
             .get::<RestoreProof>()
             .filter(|proof| proof.is_for(&peer.tag, role, offer));
-        let live_proof = extras.get::<LiveProof>().zip(peer.their_live_key());
+        let is_from_live_home = match (extras.get::<LiveProof>(), peer.their_live_key()) {
+            (Some(proof), Some(key)) => proof.is_for(&key, &peer.tag, role, logs),
+            _ => false,
+        };
         Ok(Self {
             acknowledged: body.acknowledged,
             restore_key: restore_proof.map(|proof| proof.key),
-            is_from_live_home: live_proof
-                .is_some_and(|(proof, key)| proof.is_for(&key, &peer.tag, role, logs)),
+            is_from_live_home,
         })
     }
 }
 
-/// Takes the live key that the peer's present log begins with, now that we believe its writer.
+/// Adopts the live key that the peer's present log begins with, once we believe its writer.
 pub(super) fn believe(tx: &Tx<'_>, peer: &mut Relationship) -> StoreResult<()> {
-    let first = log::kept(tx, peer, log::theirs(tx, peer)?.log, 1)?;
-    if let Some(extras) = first.as_ref().and_then(extras_of) {
+    if let Some(extras) = load_first_extras(tx, peer)? {
         peer.their_live = extras.get();
     }
     Ok(())
@@ -109,11 +119,14 @@ pub(super) fn believe(tx: &Tx<'_>, peer: &mut Relationship) -> StoreResult<()> {
 /// Whether the peer's present log begins with another live key than that of the last home that we
 /// believed.
 pub(crate) fn names_another_live_key(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
+    let extras = load_first_extras(tx, peer)?;
+    Ok(extras.is_some_and(|extras| extras.get() != peer.their_live))
+}
+
+/// The extras of the `Resumed` entry that the peer's present log begins with, if it does.
+fn load_first_extras(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Extras>> {
     let first = log::kept(tx, peer, log::theirs(tx, peer)?.log, 1)?;
-    Ok(first
-        .as_ref()
-        .and_then(extras_of)
-        .is_some_and(|extras| extras.get() != peer.their_live))
+    Ok(first.as_ref().and_then(extras_of))
 }
 
 fn extras_of(body: &WireBody) -> Option<Extras> {

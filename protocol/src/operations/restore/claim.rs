@@ -1,5 +1,5 @@
 //! Decides whether to believe a node that claims to be our peer, restored from a backup
-//! (docs/PROTOCOL.md §7.3).
+//! (`docs/PROTOCOL.md` §7.3).
 //!
 //! A thief of the backup can make the same claim, so these rules apply:
 //!
@@ -8,12 +8,12 @@
 //!   that the peer's domain does not confirm, once it has confirmed one or replaced its key
 //!   ([`restore_key`]).
 //! - After an offer is accepted, the peer is paused for 72 hours, unless our user approves or its
-//!   domain confirms the restore. It gets no values, its entries wait, and its word confirms
-//!   nothing. Only its recalls act.
+//!   domain confirms the restore. It gets no values, its entries wait, and its acknowledgements
+//!   confirm nothing. Only its recalls act.
 //! - If we are restored ourselves, the same pause holds for whoever does not show the peer's live
 //!   key.
 //! - If the old home shows up within 30 days, the relationship is frozen and both claimants are
-//!   told.
+//!   notified.
 
 use super::{
     beginning::{self, Beginning},
@@ -50,15 +50,18 @@ use crate::{
     },
 };
 
+/// An offer that is accepted, with what has to be recorded of it once the keys are replaced.
 pub(crate) struct Admitted {
     former: FormerKeys,
+    /// The home whose keys the offer replaces.
     replaces: FormerHome,
     by_our_person: bool,
     restore_key: Option<[u8; 32]>,
 }
 
 /// Decides on the offer of a new log, given its first entry. An offer that needs approval is
-/// recorded for our user.
+/// recorded for our user. `is_connected` says whether the peer has a session under the present
+/// keys.
 pub(crate) fn judge(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
@@ -66,30 +69,32 @@ pub(crate) fn judge(
     first: &Beginning,
     is_connected: bool,
 ) -> StepResult<Result<Admitted, Objection>> {
-    let named = first.acknowledged;
     let is_contested = relationship.is_contested();
     if is_connected && !is_contested {
         return Ok(Err(Objection::InUse));
     }
 
-    let written_at = written_at(tx, relationship, &named)?;
-    let backup_at = written_at.unwrap_or(relationship.since);
+    let acknowledged = first.acknowledged;
+    let verified_at = written_at(tx, relationship, &acknowledged)?;
+    let backup_at = verified_at.unwrap_or(relationship.since);
+
     let mut former = FormerKeys::of(tx, relationship.id)?;
-    let start = Acknowledged {
+    let is_first_restore = former.newest_backup.is_none();
+    let log_start = Acknowledged {
         log: log::own(tx, relationship)?.log,
         sequence: 0,
         hash: [0; 32],
     };
-    let is_first = former.newest_backup.is_none();
-    let newest = former.newest_backup.get_or_insert(start);
-    let is_newer =
-        written_at.is_some() && named.log == newest.log && named.sequence > newest.sequence;
-    if is_newer {
-        *newest = named;
+    let newest = former.newest_backup.get_or_insert(log_start);
+    let is_newer_backup = verified_at.is_some()
+        && acknowledged.log == newest.log
+        && acknowledged.sequence > newest.sequence;
+    if is_newer_backup {
+        *newest = acknowledged;
     }
 
     // A thief who restores one backup again and again must not lock out the owner's newer one.
-    let spare = if is_newer && !is_first {
+    let spare = if is_newer_backup && !is_first_restore {
         RESTORES_AHEAD_MAX
     } else {
         0
@@ -100,14 +105,14 @@ pub(crate) fn judge(
     // A closed relationship lends nothing, and the restored side has to learn that it is closed.
     let is_too_old =
         tx.wall().since(backup_at) > BACKUP_AGE_MAX && relationship.state != PeerState::Closed;
-    let by_our_person = relationship
+    let is_approved = relationship
         .doubts
         .waiting
-        .is_some_and(|known| known.log == offer.log && known.is_accepted);
+        .is_some_and(|waiting| waiting.log == offer.log && waiting.is_accepted);
     let follows_another = !former.homes.is_empty();
-    let needs_yes = is_contested || is_too_often || is_too_old;
-    if !by_our_person
-        && (needs_yes
+    let needs_approval = is_contested || is_too_often || is_too_old;
+    if !is_approved
+        && (needs_approval
             || restore_key::holds_back(tx, relationship, follows_another, first.restore_key)?)
     {
         let waiting = WaitingOffer {
@@ -124,13 +129,13 @@ pub(crate) fn judge(
     Ok(Ok(Admitted {
         former,
         replaces,
-        by_our_person,
+        by_our_person: is_approved,
         restore_key: first.restore_key,
     }))
 }
 
-/// Decides on an offer while we are restored ourselves. It is always taken, and `None` means that
-/// no pause follows.
+/// Decides on an offer while we are restored ourselves. It is always accepted, and `None` means
+/// that no pause follows.
 ///
 /// `first` is `None` if our backup already had this log.
 pub(crate) fn judge_while_waiting(
@@ -163,22 +168,26 @@ pub(crate) fn judge_while_waiting(
 fn written_at(
     tx: &Tx<'_>,
     relationship: &Relationship,
-    named: &Acknowledged,
+    acknowledged: &Acknowledged,
 ) -> StoreResult<Option<Timestamp>> {
-    let is_ours = super::logs(tx, relationship)?.contains(&(named.log, "sent"));
-    let header = log::kept_header(tx, relationship.id.scope(named.log), named.sequence)?;
-    if !is_ours || header.is_none_or(|header| header.hash() != named.hash) {
+    let is_ours = super::logs(tx, relationship)?.contains(&(acknowledged.log, "sent"));
+    let header = log::kept_header(
+        tx,
+        relationship.id.scope(acknowledged.log),
+        acknowledged.sequence,
+    )?;
+    if !is_ours || header.is_none_or(|header| header.hash() != acknowledged.hash) {
         return Ok(None);
     }
-    Ok(log::kept(tx, relationship, named.log, named.sequence)?.map(|wire| wire.at))
+    Ok(log::kept(tx, relationship, acknowledged.log, acknowledged.sequence)?.map(|wire| wire.at))
 }
 
 /// Records an offer for approval. A waiting offer is not replaced while it is being repeated, so
 /// that the approval goes to the backup whose date our user saw.
 fn note_waiting(tx: &mut Tx<'_>, relationship: &mut Relationship, offer: WaitingOffer) {
     match relationship.doubts.waiting {
-        Some(known) if known.log == offer.log => {}
-        Some(known) if tx.wall().since(known.last_offered) < OFFER_KEEPS_ITS_PLACE => return,
+        Some(waiting) if waiting.log == offer.log => {}
+        Some(waiting) if tx.wall().since(waiting.last_offered) < OFFER_KEEPS_ITS_PLACE => return,
         _ => announce(tx, relationship),
     }
     relationship.doubts.waiting = Some(offer);
@@ -259,11 +268,11 @@ pub(crate) fn rival_seen(tx: &mut Tx<'_>, relationship: &mut Relationship) -> St
         return contest(tx, relationship);
     }
 
-    let is_news = relationship
+    let is_notice_due = relationship
         .doubts
         .rival_at
         .is_none_or(|at| tx.wall().since(at) >= RIVAL_TOLD_EVERY);
-    if is_news && is_open(relationship) {
+    if is_notice_due && is_open(relationship) {
         relationship.doubts.rival_at = Some(tx.wall());
         relationship.save(tx);
         announce(tx, relationship);
@@ -275,22 +284,22 @@ pub(crate) fn rival_seen(tx: &mut Tx<'_>, relationship: &mut Relationship) -> St
 /// Freezes the relationship, because two nodes have proved to be the peer and we cannot tell which
 /// is genuine.
 pub(crate) fn contest(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResult<()> {
-    if relationship.may_be_told() {
-        say(tx, relationship, Doubt::Contested)?;
-        relationship.doubts.paused_until = None;
-        relationship.doubts.rival_at = None;
-        let is_restored = relationship.state == PeerState::Restored;
-        relationship.freeze(
-            tx,
-            if is_restored {
-                Freeze::ContestedWhileRestored
-            } else {
-                Freeze::Contested
-            },
-        );
-        tx.note(Note::Recall(relationship.id));
-        announce(tx, relationship);
+    if !relationship.may_be_told() {
+        return Ok(());
     }
+
+    say(tx, relationship, Doubt::Contested)?;
+    relationship.doubts.paused_until = None;
+    relationship.doubts.rival_at = None;
+    let reason = if relationship.state == PeerState::Restored {
+        Freeze::ContestedWhileRestored
+    } else {
+        Freeze::Contested
+    };
+    relationship.freeze(tx, reason);
+
+    tx.note(Note::Recall(relationship.id));
+    announce(tx, relationship);
     Ok(())
 }
 
@@ -298,18 +307,19 @@ pub(crate) fn contest(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepR
 pub(crate) fn objected(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
-    why: Objection,
+    objection: Objection,
 ) -> StoreResult<()> {
-    match (why, super::waits(tx, relationship)?) {
-        (Objection::Replaced, false) if relationship.may_be_told() => {
+    let are_we_restored = super::waits(tx, relationship)?;
+    match objection {
+        Objection::Replaced if !are_we_restored && relationship.may_be_told() => {
             relationship.doubts = Doubts::default();
             relationship.freeze(tx, Freeze::Replaced);
             announce(tx, relationship);
         }
-        (Objection::InUse | Objection::NeedsYes, true)
-            if relationship.doubts.objection != Some(why) =>
+        Objection::InUse | Objection::NeedsYes
+            if are_we_restored && relationship.doubts.objection != Some(objection) =>
         {
-            relationship.doubts.objection = Some(why);
+            relationship.doubts.objection = Some(objection);
             relationship.save(tx);
         }
         _ => {}
@@ -317,9 +327,10 @@ pub(crate) fn objected(
     Ok(())
 }
 
-/// Tells the peer about a doubt, if it can read such entries. The rules apply either way.
+/// Notifies the peer of a doubt, if it can read such entries. The rules apply either way.
 pub(crate) fn say(tx: &mut Tx<'_>, relationship: &Relationship, doubt: Doubt) -> StepResult<()> {
-    unless_too_old(log::append(tx, relationship, &doubt, None)).map(drop)
+    unless_too_old(log::append(tx, relationship, &doubt, None))?;
+    Ok(())
 }
 
 /// Whether the relationship is confirmed, and neither frozen nor closed.
@@ -346,12 +357,12 @@ impl EntryHandler for Doubt {
     }
 
     fn apply(
-        said: &Authorized<Self>,
+        entry: &Authorized<Self>,
         (): (),
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        let doubt = *said.body();
+        let doubt = *entry.body();
         peer.doubts.theirs = Some((doubt, tx.wall()));
         peer.save(tx);
         match doubt {

@@ -1,6 +1,6 @@
-//! Keeps the session keys that a peer's restore replaced.
+//! Retains the session keys that a peer's restore replaced.
 //!
-//! They are kept for 30 days, only to detect that the peer's old home is still in use.
+//! They are retained for 30 days, only to detect that the peer's old home is still in use.
 
 use allod_crypto::CryptoRng;
 use serde::{Deserialize, Serialize};
@@ -17,6 +17,7 @@ use crate::{
     wire::body::Acknowledged,
 };
 
+/// The homes that a peer's recent restores replaced, oldest first.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(crate) struct FormerKeys {
     pub(crate) homes: Vec<FormerHome>,
@@ -27,12 +28,14 @@ pub(crate) struct FormerKeys {
 
 impl Coded for FormerKeys {}
 
+/// The keys and addresses of a home that a restore replaced.
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct FormerHome {
     /// One set, or two during a key rotation. The first is the one that our hellos used. A restored
     /// home has none.
     pub(crate) sets: Vec<KeySet>,
     pub(crate) addresses: Vec<String>,
+    /// When its keys are deleted.
     pub(crate) until: Timestamp,
 }
 
@@ -72,12 +75,11 @@ impl FormerKeys {
         generation: u32,
         now: Timestamp,
     ) -> impl Iterator<Item = &KeySet> {
-        let sets = self
-            .homes
+        self.homes
             .iter()
             .filter(move |home| now < home.until)
-            .flat_map(|home| &home.sets);
-        sets.filter(move |set| set.my_route == route && set.generation == generation)
+            .flat_map(|home| &home.sets)
+            .filter(move |set| set.my_route == route && set.generation == generation)
     }
 
     /// Adds a home and writes the row. When the row is full the oldest homes stay, so that a thief
@@ -92,22 +94,24 @@ impl FormerKeys {
         tx.put(&Key::former_keys(id), &self);
     }
 
-    /// Deletes the keys that are kept until `by` or earlier.
+    /// Deletes the keys that expire at `by` or earlier.
     pub(crate) fn expire(mut self, tx: &mut Tx<'_>, id: RelationshipId, by: Timestamp) {
         let expired: Vec<FormerHome> = self.homes.extract_if(.., |home| home.until <= by).collect();
-        // The route of generation 0 is that of the pairing, which stays for restores.
-        for set in expired
-            .iter()
-            .flat_map(|home| &home.sets)
-            .filter(|set| set.generation > 0)
-        {
-            tx.delete(&Key::route(set.my_route));
+        if expired.is_empty() {
+            return;
         }
 
-        match (expired.is_empty(), self.homes.is_empty()) {
-            (true, _) => {}
-            (false, true) => tx.delete(&Key::former_keys(id)),
-            (false, false) => tx.put(&Key::former_keys(id), &self),
+        for set in expired.iter().flat_map(|home| &home.sets) {
+            // The route of generation 0 is that of the pairing, which stays for restores.
+            if set.generation > 0 {
+                tx.delete(&Key::route(set.my_route));
+            }
+        }
+
+        if self.homes.is_empty() {
+            tx.delete(&Key::former_keys(id));
+        } else {
+            tx.put(&Key::former_keys(id), &self);
         }
     }
 }

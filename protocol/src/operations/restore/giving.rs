@@ -1,4 +1,4 @@
-//! Decides whether a restored company's gifts and loans to a customer go on without a command for
+//! Decides whether a restored company's gifts and grants to a customer resume without a command for
 //! that customer.
 //!
 //! They do once the company has approved that in its review, and the customer has answered the
@@ -15,11 +15,14 @@ use crate::{
     step::{command::PeerState, store::StoreResult, tx::Tx},
 };
 
+/// Whether a restored company's gifts and grants to one customer resume by themselves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Turn {
+    /// The company has not approved that in its review.
     Unreviewed,
     /// It is approved, and the customer has not answered yet.
     Unheard,
+    /// It is approved, and the customer has answered.
     GoesOn,
     /// Nothing is on hold, or only `resume` ends that.
     ByHand,
@@ -30,17 +33,15 @@ impl Turn {
         if peer.state != PeerState::Restored {
             return Ok(Self::ByHand);
         }
-        Ok(
-            match (
-                Unreviewed::of(tx)?.giving,
-                Incarnation::of(tx, peer)?.filter(|row| !row.was_doubted),
-            ) {
-                (Giving::Unreviewed, _) => Self::Unreviewed,
-                (Giving::Approved, Some(row)) if row.waits => Self::Unheard,
-                (Giving::Approved, Some(_)) if answers_our_restore(tx, peer)? => Self::GoesOn,
-                _ => Self::ByHand,
-            },
-        )
+
+        let review = Unreviewed::of(tx)?.giving;
+        let undoubted = Incarnation::of(tx, peer)?.filter(|row| !row.was_doubted);
+        Ok(match (review, undoubted) {
+            (Giving::Unreviewed, _) => Self::Unreviewed,
+            (Giving::Approved, Some(row)) if row.waits => Self::Unheard,
+            (Giving::Approved, Some(_)) if answers_our_restore(tx, peer)? => Self::GoesOn,
+            _ => Self::ByHand,
+        })
     }
 }
 
@@ -51,16 +52,15 @@ pub(super) fn is_left_to_the_owner(tx: &Tx<'_>, peer: &Relationship) -> StoreRes
     if Unreviewed::of(tx)?.giving == Giving::ByHand {
         return Ok(false);
     }
-    Ok(
-        Incarnation::of(tx, peer)?.is_some_and(|row| row.was_doubted)
-            || !answers_our_restore(tx, peer)?,
-    )
+
+    let was_doubted = Incarnation::of(tx, peer)?.is_some_and(|row| row.was_doubted);
+    Ok(was_doubted || !answers_our_restore(tx, peer)?)
 }
 
 /// Whether the peer began its log because of ours. One that comes from a backup itself began it
 /// without knowing ours.
 fn answers_our_restore(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
-    let ours = log::own(tx, peer)?.log;
+    let own_log = log::own(tx, peer)?.log;
     let first = log::kept(tx, peer, log::theirs(tx, peer)?.log, 1)?;
-    Ok(first.is_some_and(|first| first.acknowledged.log == ours))
+    Ok(first.is_some_and(|first| first.acknowledged.log == own_log))
 }

@@ -48,26 +48,27 @@ pub(super) fn stated(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Op
 pub(crate) fn resumed(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
-    said: &Resumed,
+    peer_statement: &Resumed,
 ) -> StepResult<()> {
     let is_restored = relationship.state == PeerState::Restored;
-    let begins = log::own(tx, relationship)?.next == 1;
+    let is_own_log_empty = log::own(tx, relationship)?.next == 1;
 
     // Our statement opens our new log, and lists what was open before the peer's statement ended
     // anything.
-    if begins {
+    if is_own_log_empty {
         let statement = cases::statement(tx, relationship.id)?;
         beginning::write_answer(tx, relationship, &statement)?;
     }
-    cases::resume(tx, relationship, said)?;
-    if begins && relationship.state == PeerState::Closed {
+    cases::resume(tx, relationship, peer_statement)?;
+    if is_own_log_empty && relationship.state == PeerState::Closed {
         log::append(tx, relationship, &Closed {}, None)?;
     }
-    if begins {
+    if is_own_log_empty {
         let erased_through = rights::last_erasure(tx, relationship.id)?;
         threads::resend_lost(tx, relationship, erased_through)?;
         watch_event::of_peer(tx, relationship, "peer_restored");
     }
+
     if is_restored && !lends(tx, relationship)? && !is_left_to_the_owner(tx, relationship)? {
         relationship.state = PeerState::Paired;
         relationship.save(tx);
@@ -86,26 +87,27 @@ pub(crate) fn resume(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepRe
     relationship.save(tx);
     rights::parcel::release(tx, relationship)?;
     threads::release(tx, relationship)?;
-    let mut going = Vec::new();
+
+    let mut resumed_grants = Vec::new();
     for mut grant in Grant::open_with(tx, relationship.id)? {
         if grant.is_lending(tx.wall()) {
             resend_values(tx, relationship, &mut grant)?;
-            going.push(grant);
+            resumed_grants.push(grant);
         }
     }
 
     watch_event::of_peer(tx, relationship, "resumed");
-    Ok(going)
+    Ok(resumed_grants)
 }
 
-/// Takes the peer's new live key and boxes. Of a doubted peer, only boxes at the markets that we
-/// already use count.
+/// Adopts the peer's new live key and mailboxes. Of a doubted peer, only mailboxes at the markets
+/// that we already use count.
 fn follow_home(tx: &mut Tx<'_>, peer: &mut Relationship, extras: &Extras) -> StoreResult<()> {
-    if let Some(BoxList(mut boxes)) = extras.get() {
+    if let Some(BoxList(mut mailboxes)) = extras.get() {
         if peer.is_doubted() {
-            boxes.retain(|its| peer.boxes.access_to(&its.market).is_some());
+            mailboxes.retain(|mailbox| peer.boxes.access_to(&mailbox.market).is_some());
         }
-        peer.replace_their_boxes(boxes, tx.wall());
+        peer.replace_their_boxes(mailboxes, tx.wall());
     }
 
     if !peer.is_doubted() {
@@ -128,19 +130,16 @@ impl EntryHandler for Resumed {
     }
 
     fn apply(
-        said: &Authorized<Self>,
+        entry: &Authorized<Self>,
         (): (),
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        capabilities::heard(tx, peer.id, said.extras().get().unwrap_or_default())?;
-        sweeps::spend(
-            tx,
-            peer.id,
-            &said.extras().get::<SpentSweeps>().unwrap_or_default().0,
-        )?;
-        follow_home(tx, peer, said.extras())?;
-        resumed(tx, peer, said.body())?;
+        capabilities::heard(tx, peer.id, entry.extras().get().unwrap_or_default())?;
+        let SpentSweeps(spent) = entry.extras().get().unwrap_or_default();
+        sweeps::spend(tx, peer.id, &spent)?;
+        follow_home(tx, peer, entry.extras())?;
+        resumed(tx, peer, entry.body())?;
         if Turn::of(tx, peer)? == Turn::GoesOn {
             resume(tx, peer)?;
         }

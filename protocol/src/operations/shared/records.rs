@@ -36,7 +36,8 @@ pub(super) const SHARED: Sort = Sort {
 const TERMS: &str = "terms";
 const OWN_CONTACT: (&str, &str) = ("contact", "me");
 
-/// The fields follow it one by one, since together they may be larger than a message.
+/// The beginning of an encoded record. The fields follow it one by one, since together they may be
+/// larger than a message.
 #[derive(Serialize, Deserialize)]
 struct Head {
     is_about_everybody: bool,
@@ -48,10 +49,10 @@ impl Coded for Head {}
 /// A field's name, value and source.
 type Field = (FieldName, Value, String);
 
-fn is_shared(record: &RecordPath, whose: Whose) -> bool {
+fn is_shared(record: &RecordPath, subject: Whose) -> bool {
     let is_own =
         record.kind.as_str() == TERMS || (record.kind.as_str(), record.id.as_str()) == OWN_CONTACT;
-    whose == Whose::Everybody || whose == Whose::Nobody && is_own
+    subject == Whose::Everybody || (subject == Whose::Nobody && is_own)
 }
 
 /// Notes the records of this step that are shared, or were before it.
@@ -73,43 +74,36 @@ pub(super) fn page(
     after: Option<Vec<u8>>,
     limit: usize,
 ) -> StepResult<(Vec<String>, Option<Vec<u8>>)> {
-    let listed = tx.scan::<AmongRow>(
-        &Key::among_everybody(),
-        after.map(Key::from_stored).as_ref(),
-        limit,
-    )?;
+    let start = after.map(Key::from_stored);
+    let listed = tx.scan::<AmongRow>(&Key::among_everybody(), start.as_ref(), limit)?;
     let next = listed
         .get(limit - 1)
         .map(|(key, _)| key.as_bytes().to_vec());
+
     let mut rows = Vec::new();
     for (key, _) in &listed {
-        rows.extend(
-            tx.packed::<RecordRow>(&Key::record(key.number(16).to_be_bytes(), key.sixteen(24)))?,
-        );
+        let record_key = key.indexed_record_key();
+        rows.extend(tx.packed::<RecordRow>(&record_key)?);
     }
 
+    // The last page also has the company's terms and its own contact.
     if next.is_none() {
-        rows.extend(record::chunk(
-            tx,
-            &Kind::parse(TERMS).expect("it is a kind"),
-            None,
-            usize::MAX,
-        )?);
+        let terms = Kind::parse(TERMS).expect("it is a kind");
+        rows.extend(record::chunk(tx, &terms, None, usize::MAX)?);
+
         let (kind, id) = OWN_CONTACT;
-        rows.extend(record::row_of(
-            tx,
-            &format!("{kind}/{id}").parse().expect("it is a path"),
-        )?);
+        let own_contact = format!("{kind}/{id}").parse().expect("it is a path");
+        rows.extend(record::row_of(tx, &own_contact)?);
     }
 
-    Ok((
-        rows.iter()
-            .map(|row| SHARED.name(&row.path().to_string()))
-            .collect(),
-        next,
-    ))
+    let names = rows
+        .iter()
+        .map(|row| SHARED.name(&row.path().to_string()))
+        .collect();
+    Ok((names, next))
 }
 
+/// Encodes the record with this path, if it exists and is shared.
 fn read(tx: &Tx<'_>, id: &str) -> StoreResult<Option<Vec<u8>>> {
     let Ok(record) = id.parse() else {
         return Ok(None);
@@ -123,12 +117,11 @@ fn read(tx: &Tx<'_>, id: &str) -> StoreResult<Option<Vec<u8>>> {
         return Ok(None);
     }
 
-    let fields = u32::try_from(row.fields.len()).expect("a record holds few fields");
-    let mut bytes = Head {
+    let header = Head {
         is_about_everybody: whose == Whose::Everybody,
-        fields,
-    }
-    .encode();
+        fields: u32::try_from(row.fields.len()).expect("a record holds few fields"),
+    };
+    let mut bytes = header.encode();
     for field in &row.fields {
         let value = record::load(tx, &record.field(field.name.clone()), field)?;
         codec::append(&(&field.name, &value, &field.source), &mut bytes);
@@ -136,56 +129,56 @@ fn read(tx: &Tx<'_>, id: &str) -> StoreResult<Option<Vec<u8>>> {
     Ok(Some(bytes))
 }
 
+/// Decodes a shared record into whom it is about and its fields.
 fn decode(bytes: &[u8]) -> Option<(Whose, Vec<Field>)> {
     let rest = &mut bytes.strip_prefix(&Head::VERSION.to_le_bytes())?;
-    let head: Head = codec::take_stored(rest)?;
-    let fields = (0..head.fields)
+    let header: Head = codec::take_stored(rest)?;
+    let fields = (0..header.fields)
         .map(|_| codec::take_stored(rest))
         .collect::<Option<_>>()?;
-    Some((
-        if head.is_about_everybody {
-            Whose::Everybody
-        } else {
-            Whose::Nobody
-        },
-        fields,
-    ))
+    let subject = if header.is_about_everybody {
+        Whose::Everybody
+    } else {
+        Whose::Nobody
+    };
+    Some((subject, fields))
 }
 
+/// Replaces the record with this path by the company's version, or removes it if there are no
+/// `bytes`.
 fn adopt(tx: &mut Tx<'_>, id: &str, bytes: Option<&[u8]>) -> StepResult<()> {
     let record: RecordPath = id.parse().map_err(|_| UNREADABLE)?;
-    let theirs = bytes
-        .map(|bytes| decode(bytes).ok_or(UNREADABLE))
-        .transpose()?;
-    let before = about::whose(tx, &record)?;
-    let ours = record::row_of(tx, &record)?;
-    if ours.is_some() && !is_shared(&record, before) {
+    let old_subject = about::whose(tx, &record)?;
+    let (subject, fields) = match bytes {
+        Some(bytes) => decode(bytes).ok_or(UNREADABLE)?,
+        None => (old_subject, Vec::new()),
+    };
+    let stored = record::row_of(tx, &record)?;
+    if stored.is_some() && !is_shared(&record, old_subject) {
         return Err(Refusal::GiftTaken {
             record: id.to_owned(),
         }
         .into());
     }
 
+    let mut obsolete: Vec<FieldName> = match stored {
+        Some(row) => row.fields.into_iter().map(|field| field.name).collect(),
+        None => Vec::new(),
+    };
     let mut written = Vec::new();
-    let mut removed = Vec::new();
-    let (whose, fields) = theirs.unwrap_or((before, Vec::new()));
-    let mut dropped = Vec::from_iter(
-        ours.into_iter()
-            .flat_map(|row| row.fields)
-            .map(|field| field.name),
-    );
     for (name, value, source) in fields {
-        dropped.retain(|old| *old != name);
+        obsolete.retain(|old| *old != name);
         written.push(record::write(tx, &record.field(name), value, &source)?);
     }
 
+    let mut removed = Vec::new();
     if written.is_empty() {
         removed = take_out(tx, &record, None)?;
     } else {
-        for name in &dropped {
+        for name in &obsolete {
             removed.extend(take_out(tx, &record, Some(name))?);
         }
-        let marked = reassign::records(tx, &[(record.clone(), whose)], &written)?;
+        let marked = reassign::records(tx, &[(record.clone(), subject)], &written)?;
         tx.marked.extend(marked);
     }
 
@@ -197,7 +190,7 @@ fn adopt(tx: &mut Tx<'_>, id: &str, bytes: Option<&[u8]>) -> StepResult<()> {
     if !removed.is_empty() {
         tx.removed.push(Gone {
             record,
-            whose: before,
+            whose: old_subject,
             fields: removed,
         });
     }

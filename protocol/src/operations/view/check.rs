@@ -1,6 +1,6 @@
 //! Verifies whole logs, for `log --verify` and `doctor`.
 
-use allod_crypto::sha256;
+use allod_crypto::{VerifyKey, sha256};
 
 use crate::{
     dispatch::kinds,
@@ -13,6 +13,7 @@ use crate::{
     sharing::grant::hex,
     step::{
         command::{PeerState, VerifiedView},
+        store::StoreResult,
         table::{EntryPart, Key},
         task::Task,
         tx::{StepResult, Tx},
@@ -24,6 +25,7 @@ use crate::{
 /// Without `peer`, it checks all logs and the record counts.
 #[derive(Debug)]
 pub struct Verify {
+    /// The name or id of the peer whose logs to check.
     pub peer: Option<String>,
 }
 
@@ -39,6 +41,16 @@ impl Task for Verify {
     }
 }
 
+/// A log to verify, with where it has to end.
+struct ExpectedLog {
+    id: LogId,
+    /// The sequence after its last entry.
+    next: u64,
+    last_hash: [u8; 32],
+    writers_key: VerifyKey,
+}
+
+/// Verifies all logs of these relationships, and reports those that are forked or superseded too.
 pub(super) fn verify_logs(tx: &Tx<'_>, relationships: &[Relationship]) -> StepResult<VerifiedView> {
     let mut view = VerifiedView {
         ok: true,
@@ -47,68 +59,98 @@ pub(super) fn verify_logs(tx: &Tx<'_>, relationships: &[Relationship]) -> StepRe
         heads: Vec::new(),
     };
     for relationship in relationships {
-        let own = log::own(tx, relationship)?;
-        let their = log::theirs(tx, relationship)?;
-        let place = |log: LogId, sequence: u64| {
-            facts(&relationship.petname, log.to_string(), sequence.to_string())
-        };
-        let key = |sent| {
-            if sent {
-                relationship.my_key()
-            } else {
-                relationship.their_key()
-            }
-        };
-        let former = incarnation::former(tx, relationship)?;
-        let former = former
-            .iter()
-            .map(|former| (former.log, former.next, former.last, key(former.sent)));
-        let sides = former.chain([
-            (own.log, own.next, own.last, key(true)),
-            (their.log, their.next, their.last, key(false)),
-        ]);
-
-        for (log, next, last, key) in sides {
-            let start = log::pruned::Start::of(tx, relationship.id.scope(log))?;
-            let mut previous = start.previous;
-            for sequence in start.sequence..next {
-                if let Some(problem) =
-                    check_entry(tx, relationship, log, sequence, &mut previous, &key)
-                {
-                    view.gaps.push((problem, place(log, sequence)));
-                }
-                view.entries += 1;
-            }
-
-            if previous != last {
-                view.gaps.push(("verify-head", place(log, next - 1)));
-            }
-            view.heads.push((log.long(), next - 1, hex(&last)));
+        for log in expected_logs(tx, relationship)? {
+            verify_log(tx, relationship, &log, &mut view)?;
         }
 
-        match relationship.frozen {
-            Some(Freeze::Forked) => view
-                .gaps
-                .push(("verify-fork", place(their.log, their.next - 1))),
+        let problem = match relationship.frozen {
+            Some(Freeze::Forked) => "verify-fork",
             // Once the relationship has ended, there is nothing left to do about it.
             Some(Freeze::WeAreOlder) if relationship.state != PeerState::Closed => {
-                view.gaps
-                    .push((VerifiedView::OLDER_COPY, place(their.log, their.next - 1)));
+                VerifiedView::OLDER_COPY
             }
-            _ => {}
-        }
+            _ => continue,
+        };
+        let their_log = log::theirs(tx, relationship)?;
+        let location = entry_location(relationship, their_log.log, their_log.next - 1);
+        view.gaps.push((problem, location));
     }
 
     view.ok = view.gaps.is_empty();
     Ok(view)
 }
 
-/// Counts the records, and adds a gap if another count is stored.
+/// The logs of a relationship: those that a restore ended, then ours, then the peer's.
+fn expected_logs(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Vec<ExpectedLog>> {
+    let mut logs = Vec::new();
+    for former in incarnation::former(tx, relationship)? {
+        let writers_key = if former.sent {
+            relationship.my_key()
+        } else {
+            relationship.their_key()
+        };
+        logs.push(ExpectedLog {
+            id: former.log,
+            next: former.next,
+            last_hash: former.last,
+            writers_key,
+        });
+    }
+
+    let ours = log::own(tx, relationship)?;
+    logs.push(ExpectedLog {
+        id: ours.log,
+        next: ours.next,
+        last_hash: ours.last,
+        writers_key: relationship.my_key(),
+    });
+    let theirs = log::theirs(tx, relationship)?;
+    logs.push(ExpectedLog {
+        id: theirs.log,
+        next: theirs.next,
+        last_hash: theirs.last,
+        writers_key: relationship.their_key(),
+    });
+    Ok(logs)
+}
+
+/// Checks each stored entry of one log and its end, and adds the results to the view.
+fn verify_log(
+    tx: &Tx<'_>,
+    peer: &Relationship,
+    log: &ExpectedLog,
+    view: &mut VerifiedView,
+) -> StoreResult<()> {
+    let start = log::pruned::Start::of(tx, peer.id.scope(log.id))?;
+    let mut previous = start.previous;
+    for sequence in start.sequence..log.next {
+        if let Some(problem) =
+            check_entry(tx, peer, log.id, sequence, &mut previous, &log.writers_key)
+        {
+            view.gaps
+                .push((problem, entry_location(peer, log.id, sequence)));
+        }
+        view.entries += 1;
+    }
+
+    let last = log.next - 1;
+    if previous != log.last_hash {
+        view.gaps
+            .push(("verify-head", entry_location(peer, log.id, last)));
+    }
+    view.heads.push((log.id.long(), last, hex(&log.last_hash)));
+    Ok(())
+}
+
+/// Counts the records, and adds a gap to the view if another count is stored.
+///
+/// # Errors
+/// A fault of the store.
 pub fn verify_counts(tx: &Tx<'_>, view: &mut VerifiedView) -> StepResult<()> {
-    let kept = record::counts(tx)?;
+    let stored = record::counts(tx)?;
     let counted = record::recount(tx)?;
-    if kept != counted {
-        let records = format!("{}/{}", counted.records, kept.records);
+    if stored != counted {
+        let records = format!("{}/{}", counted.records, stored.records);
         view.gaps
             .push(("verify-counts", facts("", String::new(), records)));
         view.ok = false;
@@ -116,29 +158,33 @@ pub fn verify_counts(tx: &Tx<'_>, view: &mut VerifiedView) -> StepResult<()> {
     Ok(())
 }
 
+fn entry_location(peer: &Relationship, log: LogId, sequence: u64) -> Vec<(&'static str, String)> {
+    facts(&peer.petname, log.to_string(), sequence.to_string())
+}
+
 fn facts(peer: &str, log: String, sequence: String) -> Vec<(&'static str, String)> {
     vec![("peer", peer.to_owned()), ("log", log), ("seq", sequence)]
 }
 
+/// Checks one stored entry, and returns the message id of its problem, if it has one. `previous` is
+/// the hash that the entry must follow, and becomes that of this entry if its signature is valid.
 fn check_entry(
     tx: &Tx<'_>,
     relationship: &Relationship,
     log: LogId,
     sequence: u64,
     previous: &mut [u8; 32],
-    key: &allod_crypto::VerifyKey,
+    key: &VerifyKey,
 ) -> Option<&'static str> {
-    let stored = match tx.get_raw(&Key::entry(
-        relationship.id.scope(log),
-        sequence,
-        EntryPart::Header,
-    )) {
+    let part_key = |part| Key::entry(relationship.id.scope(log), sequence, part);
+    let stored = match tx.get_raw(&part_key(EntryPart::Header)) {
         Ok(Some(stored)) if stored.len() == Header::BYTES + 64 => stored,
         _ => return Some("verify-missing"),
     };
     let (bytes, signature) = stored.split_at(Header::BYTES);
     let bytes: &[u8; Header::BYTES] = bytes.try_into().ok()?;
     let signature: &[u8; 64] = signature.try_into().ok()?;
+
     let Some(header) = Header::from_bytes(bytes) else {
         return Some("verify-missing");
     };
@@ -153,19 +199,14 @@ fn check_entry(
     }
 
     let body = tx
-        .get_raw(&Key::entry(
-            relationship.id.scope(log),
-            sequence,
-            EntryPart::Body,
-        ))
+        .get_raw(&part_key(EntryPart::Body))
         .ok()
         .flatten()
         .unwrap_or_default();
-
-    let intact = sha256(&[&body]) == header.body_hash
+    let is_intact = sha256(&[&body]) == header.body_hash
         && matches!(
             kinds::kept_body(tx, relationship, log, sequence),
             Ok(Some(_))
         );
-    (!intact).then_some("verify-body")
+    if is_intact { None } else { Some("verify-body") }
 }

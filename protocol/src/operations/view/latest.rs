@@ -1,13 +1,13 @@
 //! Lists the newest log entries by reading each log backwards.
 //!
-//! A peer decides how long its log is, and can make ours grow too. The screens from which a loan is
-//! taken back therefore read only the end of a log.
+//! A peer decides how long its log is, and can make ours grow too. The screens from which a grant
+//! is revoked therefore read only the end of a log.
 
 use std::collections::{BTreeMap, BinaryHeap};
 
 use crate::{
     dispatch::kinds,
-    model::id::LogId,
+    model::{id::LogId, time::Timestamp},
     peer::{incarnation, log, relationship::Relationship},
     step::{
         command::{EntryView, Listing},
@@ -38,8 +38,11 @@ const ENTRY_BYTES: usize = 128;
 /// Lists the entries of one relationship or of all, newest first, without routine ones.
 #[derive(Debug)]
 pub struct Latest {
+    /// The name or id of the one peer whose entries to list.
     pub peer: Option<String>,
+    /// How many of the newest entries to leave out.
     pub skip: usize,
+    /// The most entries to list.
     pub limit: usize,
 }
 
@@ -59,7 +62,9 @@ impl Task for Latest {
 /// older entries.
 #[derive(Debug)]
 pub struct Recent {
+    /// The name or id of the one peer whose entries to list.
     pub peer: Option<String>,
+    /// The most entries to list.
     pub limit: usize,
 }
 
@@ -75,29 +80,59 @@ impl Task for Recent {
     }
 }
 
-/// The logs of a relationship, oldest first: each with whether it is ours, and its next sequence.
-fn logs_of(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Vec<(LogId, bool, u64)>> {
-    let own = log::own(tx, relationship)?;
+/// One log of a relationship.
+struct LogRef<'a> {
+    relationship: &'a Relationship,
+    id: LogId,
+    is_ours: bool,
+    /// The sequence after its last entry.
+    next: u64,
+}
+
+/// The logs of a relationship, oldest first.
+fn logs_of<'a>(tx: &Tx<'_>, relationship: &'a Relationship) -> StoreResult<Vec<LogRef<'a>>> {
+    let mut logs = Vec::new();
+    for former in incarnation::former(tx, relationship)? {
+        logs.push(LogRef {
+            relationship,
+            id: former.log,
+            is_ours: former.sent,
+            next: former.next,
+        });
+    }
+
+    let ours = log::own(tx, relationship)?;
+    logs.push(LogRef {
+        relationship,
+        id: ours.log,
+        is_ours: true,
+        next: ours.next,
+    });
     let theirs = log::theirs(tx, relationship)?;
-    let former = incarnation::former(tx, relationship)?;
-    let mut logs = Vec::from_iter(
-        former
-            .iter()
-            .map(|former| (former.log, former.sent, former.next)),
-    );
-    logs.extend([(own.log, true, own.next), (theirs.log, false, theirs.next)]);
+    logs.push(LogRef {
+        relationship,
+        id: theirs.log,
+        is_ours: false,
+        next: theirs.next,
+    });
     Ok(logs)
 }
 
-/// Each log of a relationship with its direction and a first sequence: ours whole, and of the
-/// peer's only the end.
+/// Each log of a relationship with its direction and the sequence from which to read it: all of
+/// ours, and of the peer's only the last [`END_BYTES`].
 pub(super) fn ours_and_their_end(
     tx: &Tx<'_>,
     relationship: &Relationship,
 ) -> StoreResult<Vec<(LogId, &'static str, u64)>> {
     let mut read_bytes = 0;
     let mut starts = Vec::new();
-    for (log, is_ours, next) in logs_of(tx, relationship)?.into_iter().rev() {
+    for LogRef {
+        id: log,
+        is_ours,
+        next,
+        ..
+    } in logs_of(tx, relationship)?.into_iter().rev()
+    {
         if is_ours {
             starts.push((log, "sent", 1));
             continue;
@@ -106,11 +141,8 @@ pub(super) fn ours_and_their_end(
         let mut first = next;
         while first > 1 && read_bytes < END_BYTES {
             first -= 1;
-            let body = tx.get_raw(&Key::entry(
-                relationship.id.scope(log),
-                first,
-                EntryPart::Body,
-            ))?;
+            let key = Key::entry(relationship.id.scope(log), first, EntryPart::Body);
+            let body = tx.get_raw(&key)?;
             read_bytes += ENTRY_BYTES + body.map_or(0, |body| body.len());
         }
         starts.push((log, "received", first));
@@ -120,7 +152,9 @@ pub(super) fn ours_and_their_end(
     Ok(starts)
 }
 
-/// It leaves a side of a relationship once it has read `side_max_bytes` of it.
+/// Merges the logs of these relationships backwards by time, and returns `limit` entries that are
+/// not routine, after skipping `skip` such. It stops reading a side of a relationship once it has
+/// read `side_max_bytes` of it.
 pub(super) fn latest(
     tx: &Tx<'_>,
     relationships: &[Relationship],
@@ -130,56 +164,83 @@ pub(super) fn latest(
 ) -> StepResult<Vec<EntryView>> {
     let mut logs = Vec::new();
     for relationship in relationships {
-        logs.extend(
-            logs_of(tx, relationship)?
-                .into_iter()
-                .map(|(log, sent, next)| (relationship, log, sent, next)),
-        );
+        logs.extend(logs_of(tx, relationship)?);
     }
 
-    // Each log has its newest unread entry in the heap, and that entry's body in `heads`.
-    let mut heap = BinaryHeap::new();
-    let mut heads = Vec::from_iter(logs.iter().map(|_| None));
-    let before = |place: usize, next: u64, head: &mut Option<WireBody>| -> StepResult<_> {
-        let (relationship, log, ..) = logs[place];
-        *head = log::kept(tx, relationship, log, next - 1)?;
-        Ok(head.as_ref().map(|wire| (wire.at, place, next - 1)))
-    };
-    for (place, (.., next)) in logs.iter().enumerate() {
-        heap.extend(before(place, *next, &mut heads[place])?);
+    let mut unread = Unread::default();
+    for (index, log) in logs.iter().enumerate() {
+        unread.push(tx, index, log, log.next - 1)?;
     }
 
     let mut views = Vec::new();
     let mut read_bytes = BTreeMap::<_, usize>::new();
     while views.len() < limit
-        && let Some((_, place, sequence)) = heap.pop()
-        && let Some(wire) = heads[place].take()
+        && let Some((index, sequence, wire)) = unread.pop_newest()
     {
-        let (relationship, log, sent, _) = logs[place];
-        let read_bytes = read_bytes.entry((relationship.id, sent)).or_default();
+        let log = &logs[index];
+        let read_bytes = read_bytes
+            .entry((log.relationship.id, log.is_ours))
+            .or_default();
         if *read_bytes >= side_max_bytes {
             continue;
         }
-        heap.extend(before(place, sequence, &mut heads[place])?);
+        unread.push(tx, index, log, sequence - 1)?;
 
         let heavy_before = tx.heavy_bytes();
-        let direction = if sent { "sent" } else { "received" };
+        let direction = if log.is_ours { "sent" } else { "received" };
+        let body = kinds::body_of(&wire);
         let view = super::entry(
             tx,
-            relationship,
-            log,
+            log.relationship,
+            log.id,
             sequence,
             direction,
             &wire,
-            &kinds::body_of(&wire),
+            &body,
         )?;
         // A small entry can name large grants.
         *read_bytes += ENTRY_BYTES + wire.bytes.len() + tx.heavy_bytes() - heavy_before;
-        match skip {
-            _ if ROUTINE.contains(&view.summary.0) => {}
-            0 => views.push(view),
-            _ => skip -= 1,
+
+        let (message_id, _) = &view.summary;
+        if ROUTINE.contains(message_id) {
+            continue;
+        }
+        if skip > 0 {
+            skip -= 1;
+        } else {
+            views.push(view);
         }
     }
     Ok(views)
+}
+
+/// The newest unread entry of each log. A log is named by its index.
+#[derive(Default)]
+struct Unread {
+    /// Each entry's time, log and sequence.
+    heap: BinaryHeap<(Timestamp, usize, u64)>,
+    bodies: BTreeMap<usize, WireBody>,
+}
+
+impl Unread {
+    /// Loads an entry of a log, if it is stored.
+    fn push(
+        &mut self,
+        tx: &Tx<'_>,
+        index: usize,
+        log: &LogRef<'_>,
+        sequence: u64,
+    ) -> StoreResult<()> {
+        if let Some(body) = log::kept(tx, log.relationship, log.id, sequence)? {
+            self.heap.push((body.at, index, sequence));
+            self.bodies.insert(index, body);
+        }
+        Ok(())
+    }
+
+    /// Takes the newest entry of all, with its log and its sequence.
+    fn pop_newest(&mut self) -> Option<(usize, u64, WireBody)> {
+        let (_, index, sequence) = self.heap.pop()?;
+        Some((index, sequence, self.bodies.remove(&index)?))
+    }
 }

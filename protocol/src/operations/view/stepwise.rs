@@ -22,7 +22,7 @@ use crate::{
     },
 };
 
-/// The rows of each leading table that decide whom a step reads. It reads all rows of these
+/// How many rows of each leading table decide whom a step reads. It reads all rows of these
 /// customers.
 const LEADING_ROWS: usize = 100;
 /// A step that reads logs ends with the customer who takes it beyond so many entries. Checking them
@@ -31,9 +31,11 @@ const ENTRIES_MAX: u64 = 500;
 
 /// A listing that can be read customer by customer.
 pub trait Stepwise: Clone + Debug + Send + Sync + 'static {
+    /// One item of the listing.
     type Item: Output;
     /// The other tables of which it reads a few rows for each customer.
     const FETCHED: &[Table];
+    /// Whether it reads the customers' logs, whose length then limits a step too.
     const READS_LOGS: bool = false;
 
     /// Only customers who have a row in one of these tables are read.
@@ -41,28 +43,37 @@ pub trait Stepwise: Clone + Debug + Send + Sync + 'static {
         &[Table::Relationships]
     }
 
-    /// The items of one customer.
+    /// Reads the items of one customer.
+    ///
+    /// # Errors
+    /// A fault of the store.
     fn of(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Self::Item>>;
 }
 
 /// An item of a listing that has pages. Those of one customer come oldest first.
 #[derive(Debug)]
 pub struct Dated<T> {
+    /// The time by which items of different customers are merged.
     pub at: Timestamp,
+    /// The cursor of a page that ends with this item.
     pub cursor: String,
+    /// The item itself.
     pub item: T,
 }
 
 /// Reads the next customers of a listing, in the order of their ids.
 #[derive(Debug)]
 pub struct Step<L> {
+    /// The listing to read.
     pub listing: L,
+    /// The last customer of the previous step. `None` starts at the first.
     pub after: Option<RelationshipId>,
 }
 
 /// What one step has read.
 #[derive(Debug)]
 pub struct Part<T> {
+    /// The items, each with its customer.
     pub items: Vec<(RelationshipId, T)>,
     /// The `after` of the next step, unless this was the last.
     pub next: Option<RelationshipId>,
@@ -77,6 +88,7 @@ impl<L: Stepwise> Task for Step<L> {
             L::FETCHED.iter().copied().chain([Table::Relationships]),
             ids.iter().copied(),
         )?;
+
         let mut peers = Vec::new();
         let mut entries = 0;
         for id in ids {
@@ -100,12 +112,9 @@ impl<L: Stepwise> Task for Step<L> {
 
         let mut items = Vec::new();
         for peer in &peers {
-            items.extend(
-                self.listing
-                    .of(tx, peer)?
-                    .into_iter()
-                    .map(|item| (peer.id, item)),
-            );
+            for item in self.listing.of(tx, peer)? {
+                items.push((peer.id, item));
+            }
         }
         Ok(Part { items, next })
     }
@@ -119,20 +128,18 @@ fn next_customers(
     after: Option<RelationshipId>,
 ) -> StoreResult<(BTreeSet<RelationshipId>, Option<RelationshipId>)> {
     let mut ids = BTreeSet::new();
-    let mut last = None;
+    let mut last: Option<RelationshipId> = None;
     for table in tables.iter().copied().map(Key::table) {
-        let behind_all = after.map(|id| table.clone().and(id.as_bytes()).and(&[u8::MAX; 64]));
-        let rows = tx.scan_raw(&table, behind_all.as_ref(), LEADING_ROWS)?;
-        let found = Vec::from_iter(
-            rows.iter()
-                .map(|(key, _)| RelationshipId::from_bytes(key.sixteen(0))),
-        );
-        last = found
-            .get(LEADING_ROWS - 1)
-            .copied()
-            .into_iter()
-            .chain(last)
-            .min();
+        // This key sorts after every row of the customer `after`.
+        let start = after.map(|id| table.clone().and(id.as_bytes()).and(&[u8::MAX; 64]));
+        let rows = tx.scan_raw(&table, start.as_ref(), LEADING_ROWS)?;
+        let found: Vec<_> = rows.iter().map(|(key, _)| key.relationship_id()).collect();
+
+        if let Some(&page_end) = found.get(LEADING_ROWS - 1)
+            && last.is_none_or(|last| page_end < last)
+        {
+            last = Some(page_end);
+        }
         ids.extend(found);
     }
 
@@ -149,17 +156,18 @@ fn fetch_logs(tx: &Tx<'_>, peers: &[Relationship]) -> StoreResult<()> {
         return Ok(());
     }
 
-    let logs = peers
-        .iter()
-        .flat_map(|peer| [peer.my_log, peer.their_log].map(|log| *peer.id.scope(log).as_bytes()));
-    let logs = Vec::from_iter(logs);
+    let mut logs = Vec::new();
+    for peer in peers {
+        logs.push(*peer.id.scope(peer.my_log).as_bytes());
+        logs.push(*peer.id.scope(peer.their_log).as_bytes());
+    }
+
     let tables = [Table::Entries, Table::EntryKeys];
     tx.prefetch(tables, logs.iter().copied())?;
     for table in tables {
-        logs.iter().try_for_each(|log| {
-            tx.scan_raw(&Key::table(table).and(log), None, ROWS_MAX)
-                .map(drop)
-        })?;
+        for log in &logs {
+            tx.scan_raw(&Key::table(table).and(log), None, ROWS_MAX)?;
+        }
     }
     Ok(())
 }
@@ -190,16 +198,19 @@ impl Stepwise for Grants {
 
     fn of(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Self::Item>> {
         let mut grants = Grant::with(tx, peer.id)?;
-        grants.retain(|grant| self.0.is_none_or(|wanted| wanted == grant.direction));
+        grants.retain(|grant| self.0.is_none_or(|direction| direction == grant.direction));
         grants.sort_by_key(|grant| (grant.not_before, grant.id));
-        let both = grants.iter().zip(grant_views(tx, &grants)?);
-        Ok(both
-            .map(|(grant, item)| Dated {
+
+        let views = grant_views(tx, &grants)?;
+        let mut items = Vec::new();
+        for (grant, item) in grants.iter().zip(views) {
+            items.push(Dated {
                 at: grant.not_before,
                 cursor: grant.shown.long(),
                 item,
-            })
-            .collect())
+            });
+        }
+        Ok(items)
     }
 }
 
@@ -223,7 +234,9 @@ impl Stepwise for Access {
 /// The asks, as [`super::Asks`] chooses them.
 #[derive(Clone, Debug)]
 pub struct Asks {
+    /// Only the asks to us, or only ours. `None` lists both.
     pub direction: Option<AskDirection>,
+    /// Whether to leave out the asks that have ended.
     pub only_open: bool,
 }
 
@@ -245,7 +258,10 @@ impl Stepwise for Asks {
         } else {
             Ask::with(tx, peer.id)?
         };
-        asks.retain(|ask| self.direction.is_none_or(|wanted| wanted == ask.direction));
+        asks.retain(|ask| {
+            self.direction
+                .is_none_or(|direction| direction == ask.direction)
+        });
         asks.sort_by_key(|ask| (ask.at, ask.id));
         let dated = |ask: Ask| Dated {
             at: ask.at,
@@ -315,7 +331,7 @@ impl Stepwise for Verify {
     }
 }
 
-/// The customers who have not heard that something was taken back, each with their petname.
+/// The customers who have not been notified of a revocation or a removal, each with their petname.
 #[derive(Clone, Debug)]
 pub struct Untold;
 
@@ -328,8 +344,9 @@ impl Stepwise for Untold {
     }
 
     fn of(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Self::Item>> {
-        Ok(Vec::from_iter(
-            untold(tx, peer)?.map(|untold| (peer.petname.clone(), untold)),
-        ))
+        Ok(match untold(tx, peer)? {
+            Some(summary) => vec![(peer.petname.clone(), summary)],
+            None => Vec::new(),
+        })
     }
 }

@@ -1,8 +1,10 @@
 //! The tasks that read records, asks and grants. None of them writes.
 
 use crate::{
+    dispatch::kinds::Body,
     exchanges::{threads, wishes},
     model::{
+        id::RelationshipId,
         path::{FieldPath, Kind, Selector},
         refusal::Refusal,
         time::Timestamp,
@@ -28,7 +30,9 @@ use crate::{
 /// Lists all versions of a field, newest first.
 #[derive(Debug)]
 pub struct History {
+    /// The field whose versions to list.
     pub path: FieldPath,
+    /// The page to list.
     pub page: Page,
 }
 
@@ -43,7 +47,9 @@ impl Task for History {
 /// Lists whole records with their values.
 #[derive(Debug)]
 pub struct Export {
+    /// Only the records of this kind. `None` lists all.
     pub kind: Option<Kind>,
+    /// The page to list.
     pub page: Page,
 }
 
@@ -55,19 +61,19 @@ impl Task for Export {
         let kind = self.kind.as_ref();
         threads::export(tx, kind, &self.page, || {
             let mut listing = record::export(tx, kind, &self.page)?;
-            listing
-                .items
-                .iter_mut()
-                .try_for_each(|exported| gift::acceptance::mark(tx, exported))?;
+            for exported in &mut listing.items {
+                gift::acceptance::mark(tx, exported)?;
+            }
             wishes::add_to_export(tx, kind, &mut listing)?;
             Ok(listing)
         })
     }
 }
 
-/// Reads an ask, and the values that would leave.
+/// Reads an ask. If it is open and to us, it also reads the values that granting it would send.
 #[derive(Debug)]
 pub struct AskDetail {
+    /// The ask's id, or an unambiguous prefix of it.
     pub ask: String,
 }
 
@@ -78,13 +84,10 @@ impl Task for AskDetail {
         let ask = Ask::named(tx, &self.ask)?;
         let relationship = Relationship::load(tx, ask.relationship)?;
         let ask = ask.shown_in(relationship.state);
+
         let values = if ask.direction == AskDirection::In && ask.state == AskState::Open {
-            super::preview(
-                tx,
-                Some(relationship.id),
-                &Vec::from_iter(ask.selectors().cloned()),
-                Missing::Skipped,
-            )?
+            let selectors: Vec<_> = ask.selectors().cloned().collect();
+            super::preview(tx, Some(relationship.id), &selectors, Missing::Skipped)?
         } else {
             Vec::new()
         };
@@ -96,8 +99,11 @@ impl Task for AskDetail {
 /// peer is named.
 #[derive(Debug)]
 pub struct Preview {
+    /// The peer's name or id.
     pub peer: Option<String>,
+    /// The selectors of the grant that is being considered.
     pub selectors: Vec<Selector>,
+    /// Whether a field that can't be lent is skipped or refused.
     pub missing: Missing,
 }
 
@@ -106,15 +112,20 @@ impl Task for Preview {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         check_terms(&self.selectors, None, None, tx.wall())?;
-        let peer = self
-            .peer
-            .map(|peer| Relationship::named(tx, &peer))
-            .transpose()?;
-        super::preview(tx, peer.map(|peer| peer.id), &self.selectors, self.missing)
+        let peer = resolve_peer(tx, self.peer.as_deref())?;
+        super::preview(tx, peer, &self.selectors, self.missing)
     }
 }
 
-/// Reads one grant, whose id begins like this.
+/// The id of the peer of this name, if a name is given.
+fn resolve_peer(tx: &Tx<'_>, name: Option<&str>) -> StepResult<Option<RelationshipId>> {
+    match name {
+        Some(name) => Ok(Some(Relationship::named(tx, name)?.id)),
+        None => Ok(None),
+    }
+}
+
+/// Reads the one grant whose id has this prefix.
 #[derive(Debug)]
 pub struct OneGrant(pub String);
 
@@ -127,10 +138,11 @@ impl Task for OneGrant {
     }
 }
 
-/// Reads a grant with its entries of both ways and the uses in them, oldest first. Of the peer's
-/// log it reads only the last 64 KiB.
+/// Reads a grant with its entries in both directions and the uses in them, oldest first. Of the
+/// peer's log it reads only the last 64 KiB.
 #[derive(Debug)]
 pub struct GrantDetail {
+    /// The grant's id, or an unambiguous prefix of it.
     pub grant: String,
 }
 
@@ -140,32 +152,33 @@ impl Task for GrantDetail {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let grant = Grant::named(tx, &self.grant)?;
         let relationship = Relationship::load(tx, grant.relationship)?;
-        let shown = super::grant(tx, &grant)?.ok_or(Refusal::NoSuchGrant { id: self.grant })?;
+        let view = super::grant(tx, &grant)?.ok_or(Refusal::NoSuchGrant { id: self.grant })?;
 
         let mut entries = Vec::new();
-        let mut places = Vec::new();
+        let mut positions = Vec::new();
         for (log, direction, first) in super::latest::ours_and_their_end(tx, &relationship)? {
+            let concerns_grant = |_, body: &Body| body.concerns(grant.id);
             let found =
-                super::entries_of(tx, &relationship, (log, direction), first, |_, body| {
-                    body.concerns(grant.id)
-                })?;
-            places.extend(found.iter().map(|entry| (log, entry.seq)));
+                super::entries_of(tx, &relationship, (log, direction), first, concerns_grant)?;
+            positions.extend(found.iter().map(|entry| (log, entry.seq)));
             entries.extend(found);
         }
         entries.sort_by_key(|entry| entry.at);
 
-        let mut used = usage::listing::in_entries(tx, relationship.id, &places)?;
-        used.retain(|used| used.grant == shown.grant);
-        Ok((shown, entries, used))
+        let mut used = usage::listing::in_entries(tx, relationship.id, &positions)?;
+        used.retain(|used| used.grant == view.grant);
+        Ok((view, entries, used))
     }
 }
 
 /// Lists the uses of grants, one peer after the other. Each page is in the order of time.
 #[derive(Debug)]
 pub struct Used {
+    /// Only the uses of the grants with the peer of this name or id.
     pub peer: Option<String>,
-    /// With it, a page may be short or empty although more follow.
+    /// Only the uses from this time on. With it, a page may be short or empty although more follow.
     pub since: Option<Timestamp>,
+    /// The page to list.
     pub page: Page,
 }
 
@@ -173,22 +186,15 @@ impl Task for Used {
     type Output = Listing<UsedView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let peer = self
-            .peer
-            .map(|peer| Relationship::named(tx, &peer))
-            .transpose()?;
-        Ok(usage::listing::page(
-            tx,
-            peer.map(|peer| peer.id),
-            self.since,
-            &self.page,
-        )?)
+        let peer = resolve_peer(tx, self.peer.as_deref())?;
+        Ok(usage::listing::page(tx, peer, self.since, &self.page)?)
     }
 }
 
 /// Lists the grants under which a field is or was lent, as [`super::access`] does.
 #[derive(Debug)]
 pub struct AccessField {
+    /// The field.
     pub path: FieldPath,
 }
 

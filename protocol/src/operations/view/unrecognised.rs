@@ -1,4 +1,5 @@
-//! What is at stake with a company that may no longer know the person.
+//! Builds the notice that a company may no longer know the person, with what is at stake there
+//! (`docs/PROTOCOL.md` §7.5).
 
 use crate::{
     exchanges::rights::Request,
@@ -24,10 +25,11 @@ pub(super) fn notice(
         return Ok(None);
     };
 
-    let heard = log::theirs(tx, peer)?.last_contact().unwrap_or(peer.since);
+    let last_contact = log::theirs(tx, peer)?.last_contact().unwrap_or(peer.since);
+    // A newer relationship with a company of the same name shows that the person has paired again.
     let mut successor = None;
     for other in Relationship::all(tx)? {
-        let is_newer = other.state == PeerState::Paired && other.since > heard;
+        let is_newer = other.state == PeerState::Paired && other.since > last_contact;
         if is_newer
             && other.their_profile.name == peer.their_profile.name
             && Denied::of(tx, other.id)?.is_none()

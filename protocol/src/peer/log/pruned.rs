@@ -1,7 +1,7 @@
 //! Logs whose older entries were left out of the backup that this home was restored from.
 //!
-//! A row says where such a log is whole again. An entry before that place may be missing, and that
-//! is no damage.
+//! A row says from which sequence on such a log is complete. An entry before it may be missing, and
+//! that is not damage.
 
 use serde::{Deserialize, Serialize};
 
@@ -19,7 +19,7 @@ use crate::{
     wire::header::{Hash, Header},
 };
 
-/// The place from which a log has all its entries.
+/// The sequence from which a log has all its entries.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 pub(crate) struct Start {
     pub(crate) sequence: u64,
@@ -54,36 +54,40 @@ pub(super) fn header(
     Ok(header)
 }
 
-/// Deletes the entries before `next`, except the newest that fit into `kept_bytes`. The first entry
-/// stays too if it fits into as much, since it is the statement after a restore.
+/// Deletes the entries before `next`, except the newest that fit into `retained_bytes`. The first
+/// entry stays too if it fits into as much, since it is the statement after a restore.
 pub(crate) fn prune(
     tx: &mut Tx<'_>,
     log: Scoped<LogId>,
     next: u64,
-    kept_bytes: usize,
+    retained_bytes: usize,
 ) -> StoreResult<()> {
-    let former = Start::of(tx, log)?.sequence;
-    let mut sequence = next;
+    let old_start = Start::of(tx, log)?.sequence;
+
+    // Walk back from the end until the tail is as large as it may be.
+    let mut new_start = next;
     let mut tail_bytes = 0;
-    while sequence > former {
-        tail_bytes += size_bytes(tx, log, sequence - 1)?;
-        if tail_bytes > kept_bytes {
+    while new_start > old_start {
+        tail_bytes += size_bytes(tx, log, new_start - 1)?;
+        if tail_bytes > retained_bytes {
             break;
         }
-        sequence -= 1;
+        new_start -= 1;
     }
 
-    if sequence > former {
-        let previous = kept_header(tx, log, sequence - 1)?
-            .ok_or_else(their_entry_missing)?
-            .hash();
-        tx.put(&Key::log_start(log), &Start { sequence, previous });
+    if new_start > old_start {
+        let last_pruned = kept_header(tx, log, new_start - 1)?.ok_or_else(their_entry_missing)?;
+        let start = Start {
+            sequence: new_start,
+            previous: last_pruned.hash(),
+        };
+        tx.put(&Key::log_start(log), &start);
     }
-    if sequence > 1 && size_bytes(tx, log, 1)? > kept_bytes {
+    if new_start > 1 && size_bytes(tx, log, 1)? > retained_bytes {
         delete(tx, log, 1);
     }
-    for older in former.max(2)..sequence {
-        delete(tx, log, older);
+    for sequence in old_start.max(2)..new_start {
+        delete(tx, log, sequence);
     }
     Ok(())
 }
@@ -100,13 +104,15 @@ fn keys(log: Scoped<LogId>, sequence: u64) -> [Key; 4] {
 fn size_bytes(tx: &Tx<'_>, log: Scoped<LogId>, sequence: u64) -> StoreResult<usize> {
     let mut total = 0;
     for key in keys(log, sequence) {
-        total += tx
-            .get_raw(&key)?
-            .map_or(0, |stored| key.as_bytes().len() + stored.len());
+        if let Some(stored) = tx.get_raw(&key)? {
+            total += key.as_bytes().len() + stored.len();
+        }
     }
     Ok(total)
 }
 
 fn delete(tx: &mut Tx<'_>, log: Scoped<LogId>, sequence: u64) {
-    keys(log, sequence).iter().for_each(|key| tx.delete(key));
+    for key in keys(log, sequence) {
+        tx.delete(&key);
+    }
 }

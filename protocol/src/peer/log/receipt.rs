@@ -30,10 +30,14 @@ pub enum Claim {
 }
 
 /// The signed header of the peer's newest entry that we have. It goes with our `have`.
-pub fn proof(tx: &Tx<'_>, relationship: &Relationship, their: &TheirLog) -> StoreResult<Vec<u8>> {
+pub fn proof(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+    peer_log: &TheirLog,
+) -> StoreResult<Vec<u8>> {
     let newest = Key::entry(
-        relationship.id.scope(their.log),
-        their.next - 1,
+        relationship.id.scope(peer_log.log),
+        peer_log.next - 1,
         EntryPart::Header,
     );
     Ok(tx.get_raw(&newest)?.unwrap_or_default())
@@ -79,13 +83,14 @@ fn proved(relationship: &Relationship, proof: &[u8]) -> Option<Acknowledged> {
     })
 }
 
+/// Whether our log has the entry that an acknowledgement names.
 fn is_in(
     tx: &Tx<'_>,
     relationship: &Relationship,
     own: &OwnLog,
-    said: &Acknowledged,
+    acknowledged: &Acknowledged,
 ) -> StoreResult<bool> {
-    let hash = match said.sequence {
+    let hash = match acknowledged.sequence {
         0 => [0; 32],
         sequence if sequence >= own.next => return Ok(false),
         sequence if sequence + 1 == own.next => own.last,
@@ -95,7 +100,7 @@ fn is_in(
             None => return Ok(true),
         },
     };
-    Ok(hash == said.hash)
+    Ok(hash == acknowledged.hash)
 }
 
 /// Records a true `have`, and drops the payloads that it covers. Returns whether it advanced.
@@ -126,29 +131,32 @@ pub(crate) fn acknowledge(
 pub(super) fn checked(
     tx: &Tx<'_>,
     relationship: &Relationship,
-    their: &TheirLog,
-    said: &Acknowledged,
+    peer_log: &TheirLog,
+    acknowledged: &Acknowledged,
 ) -> StepResult<Option<(LogId, u64)>> {
     // In a frozen relationship our own headers may be the wrong ones, and revocations must still
     // arrive.
     if relationship.frozen.is_some() {
-        return Ok(their.receipt);
+        return Ok(peer_log.receipt);
     }
 
     let own = own(tx, relationship)?;
-    let before = their
-        .receipt
-        .filter(|(log, _)| *log == own.log)
-        .map(|(_, sequence)| sequence);
+    let previous_sequence = match peer_log.receipt {
+        Some((log, sequence)) if log == own.log => Some(sequence),
+        _ => None,
+    };
+    let names_our_log = acknowledged.log == own.log;
 
     // A restored peer writes its first entries before it knows our present log. They acknowledge
     // nothing.
-    if said.log != own.log && their.log != relationship.their_log && before.is_none() {
+    let was_restored = peer_log.log != relationship.their_log;
+    if !names_our_log && was_restored && previous_sequence.is_none() {
         return Ok(None);
     }
-    if said.log != own.log || Some(said.sequence) < before || !is_in(tx, relationship, &own, said)?
-    {
+
+    let goes_back = previous_sequence.is_some_and(|previous| acknowledged.sequence < previous);
+    if !names_our_log || goes_back || !is_in(tx, relationship, &own, acknowledged)? {
         return Err(Misbehaviour::Forged.into());
     }
-    Ok(Some((said.log, said.sequence)))
+    Ok(Some((acknowledged.log, acknowledged.sequence)))
 }

@@ -19,14 +19,16 @@ pub(super) struct Allowance {
 impl Allowance {
     /// Takes a token, and returns whether there was one.
     pub(super) fn take(&mut self, rate: Rate, running: Duration) -> bool {
-        let has_one = self.has_one(rate, running);
-        if has_one {
-            self.full_at = self.full_at.max(running) + rate.every;
+        if !self.has_one(rate, running) {
+            return false;
         }
-        has_one
+        self.full_at = self.full_at.max(running) + rate.every;
+        true
     }
 
     pub(super) fn has_one(self, rate: Rate, running: Duration) -> bool {
-        self.full_at.max(running) + rate.every <= running + rate.every * rate.burst
+        // Each missing token moves `full_at` one interval into the future.
+        let full_after_taking = self.full_at.max(running) + rate.every;
+        full_after_taking <= running + rate.every * rate.burst
     }
 }

@@ -48,10 +48,10 @@ const RETRIES: Rate = Rate {
     burst: 100,
     every: Duration::from_secs(2),
 };
-/// How long after its invitation was used a choice is looked at, in case the pairing broke.
+/// How long after its invitation was used a choice is checked, in case the pairing broke.
 const USED_LOOK: Duration = Duration::from_secs(60);
 
-/// Has the wish looked at soon after its invitation was used.
+/// Schedules a check of the wish soon after its invitation was used.
 pub(super) fn note_used(tx: &mut Tx<'_>, row: &InvitationRow) {
     if let Some(awaited) = &row.awaited {
         Deadline::at_home(WISH).set(tx, tx.wall().after(USED_LOOK), awaited.wish);
@@ -63,6 +63,7 @@ pub(super) fn note_used(tx: &mut Tx<'_>, row: &InvitationRow) {
 pub(super) struct Choices {
     /// The newest pairing of each invitation that is still in memory, by the invitation's hash.
     begun: BTreeMap<Hash, InvitationId>,
+    /// Limits the first attempts.
     new: Allowance,
     retries: Allowance,
 }
@@ -79,28 +80,29 @@ pub(super) fn admits(
     let Some(Awaited { seller, .. }) = row.as_ref().and_then(|row| row.awaited.as_ref()) else {
         return Ok(true);
     };
-    let proves = |proof: DomainProof| {
-        (&proof.domain, proof.key) == (&seller.domain, seller.key)
-            && tx.wall() < proof.until
-            && proof.is_for(transcript, Role::Scanner)
+    let Some(proof) = extras.get::<DomainProof>() else {
+        return Ok(false);
     };
-    Ok(profile.kind == NodeKind::Vendor && extras.get().is_some_and(proves))
+
+    Ok(profile.kind == NodeKind::Vendor
+        && proof.domain == seller.domain
+        && proof.key == seller.key
+        && tx.wall() < proof.until
+        && proof.is_for(transcript, Role::Scanner))
 }
 
 /// The name for a chosen seller, who must not pick its own while nobody looks. A long domain loses
 /// its beginning, since its end says whose it is.
 pub(super) fn petname(tx: &Tx<'_>, id: InvitationId) -> StoreResult<Option<String>> {
     let row: Option<InvitationRow> = tx.get(&Key::invitation(id))?;
-    let domain = row
-        .as_ref()
-        .and_then(|row| row.awaited.as_ref())
-        .map(|awaited| &awaited.seller.domain);
-    Ok(domain.map(|domain| {
-        domain
-            .chars()
-            .skip(domain.len().saturating_sub(PETNAME_MAX_BYTES - 8))
-            .collect()
-    }))
+    let Some(awaited) = row.as_ref().and_then(|row| row.awaited.as_ref()) else {
+        return Ok(None);
+    };
+
+    let domain = &awaited.seller.domain;
+    // This leaves room for a number that makes the petname unique.
+    let excess = domain.len().saturating_sub(PETNAME_MAX_BYTES - 8);
+    Ok(Some(domain.chars().skip(excess).collect()))
 }
 
 /// Whether an invitation is still unused, and the relationship that it led to.
@@ -119,11 +121,21 @@ impl Pairings {
         &mut self,
         tx: &mut Tx<'_>,
         awaited: Awaited,
-        at: &[MarketUrl],
+        market_urls: &[MarketUrl],
     ) -> StepResult<(InvitationId, Vec<u8>)> {
-        let ours = markets::ours(tx)?;
-        let at = Vec::from_iter(at.iter().map(|url| markets::access(&ours, url)));
-        let (id, ..) = self.invite_at(tx, &[], &at, INVITATION_LIFETIME_MAX, Invitee::default())?;
+        let our_markets = markets::ours(tx)?;
+        let accesses: Vec<_> = market_urls
+            .iter()
+            .map(|url| markets::access(&our_markets, url))
+            .collect();
+        let (id, ..) = self.invite_at(
+            tx,
+            &[],
+            &accesses,
+            INVITATION_LIFETIME_MAX,
+            Invitee::default(),
+        )?;
+
         let mut row: InvitationRow = tx
             .get(&Key::invitation(id))?
             .ok_or(Refusal::NoSuchPairing {})?;
@@ -160,7 +172,7 @@ impl Pairings {
             Some(_) => return Ok(Err(ChoiceIs::Refused)),
         };
 
-        // Half of the places stay free for the invitations that our own person accepts.
+        // Half of the capacity stays free for the invitations that our own person accepts.
         let is_busy = self.counter.is_closed || pairings.count(Load::Scanning) >= PENDING_MAX / 2;
         if is_busy || !allowance.take(rate, tx.now.running) {
             return Ok(Err(ChoiceIs::Waiting));
@@ -168,25 +180,23 @@ impl Pairings {
 
         match self.accept(tx, &invitation.to_text(), None, |_, _| Ok(None)) {
             Ok((id, scanned, _)) => {
-                self.pairings
-                    .get_mut(id)
-                    .expect("it was just made")
-                    .by_offer = true;
+                let pairing = self.pairings.get_mut(id).expect("it was just made");
+                pairing.by_offer = true;
                 self.choices.begun.insert(invitation.hash(), id);
                 Ok(Ok((id, scanned)))
             }
             Err(StepError::Refused(_)) => Ok(Err(ChoiceIs::Refused)),
-            Err(stop) => Err(stop),
+            Err(error) => Err(error),
         }
     }
 
     /// The new relationship of a seller's pairing and its link, once the person has answered with a
     /// profile.
     pub(crate) fn chooser(&self, id: InvitationId) -> Option<(RelationshipId, Link)> {
-        let pairing = self
-            .pairings
-            .get(id)
-            .filter(|one| one.by_offer && one.stage == PairingStage::Comparing)?;
-        pairing.relationship.zip(pairing.link)
+        let pairing = self.pairings.get(id)?;
+        if !pairing.by_offer || pairing.stage != PairingStage::Comparing {
+            return None;
+        }
+        Some((pairing.relationship?, pairing.link?))
     }
 }

@@ -1,7 +1,7 @@
 //! A company's counter codes in the store (`docs/PROTOCOL.md` §5.1).
 //!
-//! A withdrawn code keeps its row and its key, so that a scanner can be told so in a way that it
-//! can check.
+//! A withdrawn code keeps its row and its key, so that a scanner can get a signed notice of the
+//! withdrawal.
 
 use allod_crypto::{
     SigningIdentity,
@@ -35,8 +35,10 @@ use crate::{
 #[derive(Serialize, Deserialize)]
 pub(crate) struct CodeRow {
     pub(crate) id: CodeId,
+    /// The encoded [`CounterCode`].
     #[serde(with = "serde_bytes")]
     raw: Vec<u8>,
+    /// The seed of its signing key.
     seed: StoredKey,
     pub(crate) made: Timestamp,
     pub(super) is_withdrawn: bool,
@@ -53,8 +55,10 @@ pub(crate) const SHARED: Sort = Sort {
     rank: 60,
     ids: |tx| Ok(CodeRow::all(tx)?.iter().map(|row| row.id.long()).collect()),
     read: |tx, id| {
-        let row: Option<CodeRow> =
-            CodeId::whole(id).map_or(Ok(None), |id| tx.get(&Key::code(id)))?;
+        let Some(id) = CodeId::whole(id) else {
+            return Ok(None);
+        };
+        let row: Option<CodeRow> = tx.get(&Key::code(id))?;
         Ok(row.map(|row| row.encode()))
     },
     adopt: |tx, _, bytes| {
@@ -65,11 +69,11 @@ pub(crate) const SHARED: Sort = Sort {
 };
 
 impl CodeRow {
-    /// Makes and stores a code with a fresh key. `own` are this node's addresses.
+    /// Makes and stores a code with a fresh key. `own_addresses` are this node's addresses.
     pub(crate) fn add(
         tx: &mut Tx<'_>,
-        own: &[String],
-        at: CodeAt,
+        own_addresses: &[String],
+        addresses: CodeAt,
         ask: Option<Box<PlannedAsk>>,
         app: Option<String>,
     ) -> StepResult<Self> {
@@ -84,26 +88,28 @@ impl CodeRow {
             .into());
         }
 
-        let ways = match &at {
-            CodeAt::Here => Entrance::ways(tx, own)?.0,
-            CodeAt::Shards(given) | CodeAt::Front(given) => Self::ways_to(tx, given)?,
+        let ways = match &addresses {
+            CodeAt::Here => {
+                let (ways, _) = Entrance::ways(tx, own_addresses)?;
+                ways
+            }
+            CodeAt::Shards(multiaddrs) | CodeAt::Front(multiaddrs) => {
+                Self::ways_to(tx, multiaddrs)?
+            }
         };
-        Ok(
-            Self::create(tx, ways, matches!(at, CodeAt::Front(_)), ask, app)
-                .ok_or(Refusal::NoAddress {})?,
-        )
+        let is_front = matches!(addresses, CodeAt::Front(_));
+        let row = Self::create(tx, ways, is_front, ask, app);
+        Ok(row.ok_or(Refusal::NoAddress {})?)
     }
 
-    /// These addresses, and the counter's boxes.
-    fn ways_to(tx: &mut Tx<'_>, given: &[String]) -> StoreResult<Ways> {
-        let addresses = given
+    /// Exactly these addresses, and the counter's boxes.
+    fn ways_to(tx: &mut Tx<'_>, multiaddrs: &[String]) -> StoreResult<Ways> {
+        let (mut ways, _) = Entrance::ways(tx, multiaddrs)?;
+        ways.addresses = multiaddrs
             .iter()
             .filter_map(|address| dial_address(address))
             .collect();
-        Ok(Ways {
-            addresses,
-            ..Entrance::ways(tx, given)?.0
-        })
+        Ok(ways)
     }
 
     /// Stores a code with a fresh key, unless it would name no way.
@@ -156,6 +162,7 @@ impl CodeRow {
         Ok(rows)
     }
 
+    /// Parses the stored code.
     pub(crate) fn code(&self) -> StoreResult<CounterCode> {
         CounterCode::from_bytes(&self.raw)
             .map_err(|_| StoreFault::damaged("a counter code cannot be read"))
@@ -171,6 +178,7 @@ impl CodeRow {
 /// Those who came by it stay connected, and a pairing that has begun may finish.
 #[derive(Debug)]
 pub struct RemoveCode {
+    /// The code's id, or its beginning.
     pub code: String,
 }
 
@@ -179,17 +187,16 @@ impl Task for RemoveCode {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<CodeId> {
-        let mut fitting = CodeRow::in_use(tx)?;
-        fitting.retain(|row| {
+        let mut candidates = CodeRow::in_use(tx)?;
+        candidates.retain(|row| {
             self.code.len() > CodeId::PREFIX.len() && row.id.long().starts_with(&self.code)
         });
-        if fitting.len() > 1 {
-            return Err(
-                Refusal::ambiguous(&self.code, fitting.iter().map(|row| row.id.long())).into(),
-            );
+        if candidates.len() > 1 {
+            let ids = candidates.iter().map(|row| row.id.long());
+            return Err(Refusal::ambiguous(&self.code, ids).into());
         }
 
-        let row = fitting.pop().ok_or_else(|| Refusal::NoSuchCode {
+        let row = candidates.pop().ok_or_else(|| Refusal::NoSuchCode {
             id: self.code.chars().take(32).collect(),
         })?;
         let row = CodeRow {
@@ -222,7 +229,7 @@ impl Task for ReplaceCodes {
 
         let mut replaced = Vec::new();
         for mut old in CodeRow::in_use(tx)? {
-            let addresses = Vec::from_iter(old.code()?.addresses().iter().map(multiaddr));
+            let addresses: Vec<String> = old.code()?.addresses().iter().map(multiaddr).collect();
             let ways = CodeRow::ways_to(tx, &addresses)?;
             let new = CodeRow::create(tx, ways, old.is_front, old.ask.take(), old.app.clone());
             old.is_withdrawn = true;

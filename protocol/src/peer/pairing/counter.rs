@@ -1,7 +1,7 @@
 //! The company's side of a counter code: it gives each scanner an invitation, at a limited rate.
 //!
 //! Such an invitation lives in memory for half a minute and works only over the connection that
-//! fetched it. So fetching writes nothing, and takes no place among the company's own invitations.
+//! fetched it. So fetching writes nothing, and does not count among the company's own invitations.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -86,55 +86,65 @@ impl Task for BoxesADay {
     type Output = ();
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        if tx.get(&Self::key())?.unwrap_or(Self(BOXES_A_DAY)) != self {
+        let stored = tx.get(&Self::key())?.unwrap_or(Self(BOXES_A_DAY));
+        if stored != self {
             tx.put(&Self::key(), &self);
         }
         Ok(())
     }
 }
 
-/// Who has fetched how much.
+/// The rate limits of a company's counter.
 #[derive(Default)]
 pub(super) struct Counter {
+    /// Where each incoming link came from.
     pub(super) origins: BTreeMap<Link, Origin>,
-    /// Callers whose place is unknown share one allowance. Only a fetch that all may afford adds an
-    /// entry.
+    /// Callers whose origin is unknown share one bucket. Only a fetch that the overall limit admits
+    /// adds an entry.
     each: BTreeMap<Option<Origin>, Allowance>,
     fetches_through_markets: Allowance,
     through_markets: Allowance,
     all: Allowance,
-    /// The disk is nearly full, so no stranger is taken.
+    /// The disk is nearly full, so no stranger is admitted.
     pub(super) is_closed: bool,
 }
 
 impl Counter {
+    /// Counts a fetch over this link, and returns whether the limits allow it.
     fn admits(&mut self, tx: &Tx<'_>, link: Link) -> StoreResult<bool> {
+        if self.is_closed {
+            return Ok(false);
+        }
+
         let running = tx.now.running;
         if link.is_through_market() {
-            return Ok(!self.is_closed
-                && self.through_markets.has_one(BoxesADay::rate(tx)?, running)
+            let may_finish = self.through_markets.has_one(BoxesADay::rate(tx)?, running);
+            return Ok(may_finish
                 && self
                     .fetches_through_markets
                     .take(FETCHES_THROUGH_MARKETS, running));
         }
 
+        // This is a copy, so that a refused fetch costs its origin nothing.
         let origin = self.origins.get(&link).copied();
-        let mut own = self.each.get(&origin).copied().unwrap_or_default();
-        if self.is_closed || !own.take(EACH, running) || !self.all.take(ALL, running) {
+        let mut bucket = self.each.get(&origin).copied().unwrap_or_default();
+        if !bucket.take(EACH, running) || !self.all.take(ALL, running) {
             return Ok(false);
         }
 
-        self.each.retain(|_, allowance| allowance.full_at > running);
-        self.each.insert(origin, own);
+        // A full bucket is the same as none.
+        self.each.retain(|_, other| other.full_at > running);
+        self.each.insert(origin, bucket);
         Ok(true)
     }
 
     /// Counts a handshake that is about to become a relationship, and returns whether it may.
     pub(super) fn finishes(&mut self, tx: &Tx<'_>, link: Link) -> StoreResult<bool> {
-        Ok(!link.is_through_market()
-            || self
-                .through_markets
-                .take(BoxesADay::rate(tx)?, tx.now.running))
+        if !link.is_through_market() {
+            return Ok(true);
+        }
+        let rate = BoxesADay::rate(tx)?;
+        Ok(self.through_markets.take(rate, tx.now.running))
     }
 }
 
@@ -145,8 +155,8 @@ impl Pairings {
     }
 
     /// Closes the counter while the disk is nearly full.
-    pub(crate) fn room(&mut self, is_short: bool) {
-        self.counter.is_closed = is_short;
+    pub(crate) fn room(&mut self, is_low: bool) {
+        self.counter.is_closed = is_low;
     }
 
     /// Answers a `Fetch`. `None` refuses it without an answer.

@@ -50,9 +50,12 @@ pub(crate) const COUNTERS: [InvitationId; 2] = [COUNTER, FORMER_COUNTER];
 /// The boxes of one invitation, or of the counter.
 #[derive(Serialize, Deserialize)]
 pub(super) struct Entrance {
+    /// The seed from which the secret of each box is derived.
     seed: StoredKey,
+    /// The markets at which a box is open.
     open: Vec<MarketAccess>,
-    /// Whether known peers may call here too, as at the addresses beside it (§7.4).
+    /// Whether known peers may call here too, as at the addresses beside it (`docs/PROTOCOL.md`
+    /// §7.4).
     takes_hellos: bool,
 }
 
@@ -62,57 +65,67 @@ impl Entrance {
     /// The ways that a new invitation or code names. A person's boxes come with them, and are not
     /// open yet.
     pub(super) fn ways(tx: &mut Tx<'_>, addresses: &[String]) -> StoreResult<(Ways, Option<Self>)> {
-        let ours = Vec::from_iter(markets::ours(tx)?.iter().map(Market::access));
-        Self::ways_at(tx, addresses, &ours)
+        let accesses: Vec<_> = markets::ours(tx)?.iter().map(Market::access).collect();
+        Self::ways_at(tx, addresses, &accesses)
     }
 
     /// Like [`Self::ways`], with a person's boxes at these markets.
     pub(super) fn ways_at(
         tx: &mut Tx<'_>,
         addresses: &[String],
-        ours: &[MarketAccess],
+        accesses: &[MarketAccess],
     ) -> StoreResult<(Ways, Option<Self>)> {
-        // A shard's addresses include its standby's, and either of the two may be the one that
-        // serves.
-        let all = || {
+        let dial_addresses = if shared::shard(tx)?.is_some() {
+            // A shard's addresses include its standby's, and either of the two may be the one that
+            // serves.
             addresses
                 .iter()
                 .filter_map(|address| dial_address(address))
                 .collect()
-        };
-        let mut ways = Ways::from(if shared::shard(tx)?.is_some() {
-            all()
         } else {
             to_name(addresses)
-        });
-        if ours.is_empty() {
+        };
+        let mut ways = Ways::from(dial_addresses);
+        if accesses.is_empty() {
             return Ok((ways, None));
         }
 
-        let is_company = about::is_companys(tx)?;
-        let known: Option<Self> = if is_company {
-            tx.get(&Key::pairing_boxes(COUNTER))?
-        } else {
-            None
-        };
-        let is_new = known.is_none();
-        let entrance = known.unwrap_or_else(|| Self {
-            seed: StoredKey::keep(&SecretKey::random(tx.rng)),
-            open: ours.to_vec(),
-            takes_hellos: !addresses.is_empty(),
-        });
-        let named = boxes::addresses(&entrance.seed.key(), &entrance.open).into_iter();
-
-        ways.boxes = named
-            .map(|one| MarketBox {
-                market: one.market.to_string(),
-                name: one.name.0,
-            })
-            .collect();
-        if is_company && is_new {
-            entrance.save(tx, COUNTER, &[]);
+        if !about::is_companys(tx)? {
+            let fresh = Self::generate(tx, addresses, accesses);
+            ways.boxes = fresh.market_boxes();
+            return Ok((ways, Some(fresh)));
         }
-        Ok((ways, (!is_company).then_some(entrance)))
+
+        let counter: Self = match tx.get(&Key::pairing_boxes(COUNTER))? {
+            Some(counter) => counter,
+            None => {
+                let counter = Self::generate(tx, addresses, accesses);
+                counter.save(tx, COUNTER, &[]);
+                counter
+            }
+        };
+        ways.boxes = counter.market_boxes();
+        Ok((ways, None))
+    }
+
+    /// New boxes at these markets, for an invitation that also names `addresses`.
+    fn generate(tx: &mut Tx<'_>, addresses: &[String], accesses: &[MarketAccess]) -> Self {
+        Self {
+            seed: StoredKey::keep(&SecretKey::random(tx.rng)),
+            open: accesses.to_vec(),
+            takes_hellos: !addresses.is_empty(),
+        }
+    }
+
+    /// The boxes in the form that an invitation holds.
+    fn market_boxes(&self) -> Vec<MarketBox> {
+        boxes::addresses(&self.seed.key(), &self.open)
+            .into_iter()
+            .map(|address| MarketBox {
+                market: address.market.to_string(),
+                name: address.name.0,
+            })
+            .collect()
     }
 
     /// Stores it, and opens and closes what differs from `before`.
@@ -121,21 +134,18 @@ impl Entrance {
         tx.put(&Key::pairing_boxes(id), self);
     }
 
-    fn shift(
-        &self,
-        tx: &mut Tx<'_>,
-        id: InvitationId,
-        before: &[MarketAccess],
-        now: &[MarketAccess],
-    ) {
+    /// Opens and closes boxes, so that they are at the `new` markets and no longer at the `old`
+    /// ones.
+    fn shift(&self, tx: &mut Tx<'_>, id: InvitationId, old: &[MarketAccess], new: &[MarketAccess]) {
         let serves = if COUNTERS.contains(&id) {
             Serves::Counter
         } else {
             Serves::Invitation(id)
         };
-        boxes::shift(tx, &self.seed.key(), serves, before, now);
+        boxes::shift(tx, &self.seed.key(), serves, old, new);
     }
 
+    /// Closes all boxes, and deletes the row.
     fn close(&self, tx: &mut Tx<'_>, id: InvitationId) {
         self.shift(tx, id, &self.open, &[]);
         tx.delete(&Key::pairing_boxes(id));
@@ -145,7 +155,7 @@ impl Entrance {
         let rows = tx.scan_all(&Key::table(Table::PairingBoxes))?;
         Ok(rows
             .into_iter()
-            .map(|(key, row)| (InvitationId::from_bytes(key.sixteen(0)), row))
+            .map(|(key, row)| (key.invitation_id(), row))
             .collect())
     }
 }
@@ -157,24 +167,26 @@ pub(super) struct Entrances(BTreeMap<InvitationId, Option<Timestamp>>);
 impl Entrances {
     /// Opens the boxes of an earlier run again, and closes those whose invitation is spent.
     pub(super) fn take_up(tx: &mut Tx<'_>) -> StoreResult<Self> {
-        let mut entrances = Self::default();
+        let mut expiries = BTreeMap::new();
         for (id, entrance) in Entrance::all(tx)? {
             let row: Option<InvitationRow> = tx.get(&Key::invitation(id))?;
-            match row.filter(|row| row.state == InvitationState::Open && row.expires > tx.wall()) {
-                Some(row) => drop(entrances.0.insert(id, Some(row.expires))),
-                None if COUNTERS.contains(&id) => {}
-                None => {
-                    entrance.close(tx, id);
-                    continue;
-                }
+            if let Some(row) = row
+                && row.state == InvitationState::Open
+                && row.expires > tx.wall()
+            {
+                expiries.insert(id, Some(row.expires));
+            } else if !COUNTERS.contains(&id) {
+                entrance.close(tx, id);
+                continue;
             }
             entrance.shift(tx, id, &[], &entrance.open);
         }
 
         provide_counter(tx)?;
-        Ok(entrances)
+        Ok(Self(expiries))
     }
 
+    /// Stores and opens the boxes of a new invitation.
     pub(super) fn open(
         &mut self,
         tx: &mut Tx<'_>,
@@ -188,7 +200,9 @@ impl Entrances {
 
     /// Notes that an invitation was used or cancelled.
     pub(super) fn spend(&mut self, id: InvitationId) {
-        self.0.entry(id).and_modify(|expires| *expires = None);
+        if let Some(expires) = self.0.get_mut(&id) {
+            *expires = None;
+        }
     }
 
     /// Closes the boxes of invitations that are spent or expired, unless they are still in use.
@@ -199,7 +213,11 @@ impl Entrances {
     ) -> StoreResult<()> {
         let now = tx.wall();
         let spent = self.0.extract_if(.., |id, expires| {
-            expires.take_if(|at| *at <= now);
+            // An expired invitation counts as spent from now on, so that it wakes the engine only
+            // once.
+            if expires.is_some_and(|at| at <= now) {
+                *expires = None;
+            }
             expires.is_none() && !is_in_use(*id)
         });
         for (id, _) in spent {
@@ -218,21 +236,23 @@ impl Entrances {
 /// Closes the boxes at markets that are no longer ours. The counter also gets one at each new
 /// market.
 pub(crate) fn follow_markets(tx: &mut Tx<'_>) -> StoreResult<()> {
-    let ours = markets::ours(tx)?;
+    let our_markets = markets::ours(tx)?;
     for (id, mut entrance) in Entrance::all(tx)? {
-        let before = std::mem::take(&mut entrance.open);
-        let is_named =
-            |at: &MarketAccess| id == COUNTER || before.iter().any(|was| was.url == at.url);
-        entrance.open = ours.iter().map(Market::access).filter(is_named).collect();
+        let old = std::mem::take(&mut entrance.open);
+        for market in &our_markets {
+            if id == COUNTER || old.iter().any(|access| access.url == market.url) {
+                entrance.open.push(market.access());
+            }
+        }
 
-        // A choice has its boxes at the seller's markets.
-        let is_sellers = |at: &&MarketAccess| {
-            at.named_by == NamedBy::Others && ours.iter().all(|own| own.url != at.url)
-        };
-        entrance
-            .open
-            .extend(before.iter().filter(is_sellers).cloned());
-        entrance.save(tx, id, &before);
+        // A choice has its boxes at the seller's markets, which stay.
+        for access in &old {
+            let is_ours = our_markets.iter().any(|market| market.url == access.url);
+            if access.named_by == NamedBy::Others && !is_ours {
+                entrance.open.push(access.clone());
+            }
+        }
+        entrance.save(tx, id, &old);
     }
     provide_counter(tx)
 }
@@ -305,10 +325,17 @@ impl Generation {
 pub(crate) const SHARED: Sort = Sort {
     word: "counter",
     rank: 59,
-    ids: |tx| Ok(Vec::from_iter(Generation::of(tx)?.map(|_| String::new()))),
+    // There is one such item at most, and its id is empty.
+    ids: |tx| {
+        Ok(Generation::of(tx)?
+            .map(|_| String::new())
+            .into_iter()
+            .collect())
+    },
     read: |tx, _| Ok(Generation::of(tx)?.map(|generation| generation.encode())),
     adopt: |tx, _, bytes| {
-        shared::decode::<Generation>(bytes.ok_or(shared::UNREADABLE)?)?.begin(tx)?;
+        let generation: Generation = shared::decode(bytes.ok_or(shared::UNREADABLE)?)?;
+        generation.begin(tx)?;
         tx.note(Note::ProfileChanged);
         Ok(())
     },

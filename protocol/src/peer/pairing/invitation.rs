@@ -29,13 +29,15 @@ pub(super) enum InvitationState {
     Cancelled,
 }
 
+/// One of our invitations. Its secrets are wiped on drop.
 #[derive(Serialize, Deserialize)]
 pub(super) struct InvitationRow {
     pub(super) state: InvitationState,
     pub(super) expires: Timestamp,
+    /// The encoded [`Invitation`].
     #[serde(with = "serde_bytes")]
     pub(super) raw: Vec<u8>,
-    /// Empty once the invitation is used or cancelled.
+    /// The encoded secrets of its bundle. Empty once the invitation is used or cancelled.
     #[serde(with = "serde_bytes")]
     pub(super) secrets: Vec<u8>,
     pub(super) account: Option<Account>,
@@ -53,9 +55,10 @@ impl Coded for InvitationRow {}
 impl InvitationRow {
     /// The markets at which it names a box.
     pub(super) fn markets(&self) -> Vec<MarketUrl> {
-        Invitation::from_bytes(&self.raw)
-            .map(|ours| Scanned::Invitation(ours).named_markets())
-            .unwrap_or_default()
+        match Invitation::from_bytes(&self.raw) {
+            Ok(invitation) => Scanned::Invitation(invitation).named_markets(),
+            Err(_) => Vec::new(),
+        }
     }
 }
 
@@ -69,8 +72,11 @@ pub(crate) struct Awaited {
 /// What an invitation says about whoever uses it.
 #[derive(Debug, Default)]
 pub struct Invitee {
+    /// The label of the customer's account.
     pub account: Option<String>,
+    /// The company's own number for the customer, which is never sent.
     pub customer: Option<String>,
+    /// The ask that goes out once both sides are paired.
     pub ask: Option<Box<PlannedAsk>>,
 }
 
@@ -85,7 +91,9 @@ impl Drop for InvitationRow {
 /// What a person scanned or pasted.
 #[derive(Debug)]
 pub enum Scanned {
+    /// An invitation, which serves one attempt.
     Invitation(Invitation),
+    /// A company's counter code, with which an invitation is fetched.
     Code(CounterCode),
 }
 
@@ -124,12 +132,12 @@ impl Scanned {
     /// The boxes at which its maker can be called: one a market, and at most [`MARKETS_MAX`].
     #[must_use]
     pub fn named_boxes(&self) -> Vec<BoxAddress> {
-        let all = match self {
+        let listed = match self {
             Self::Invitation(invitation) => invitation.boxes(),
             Self::Code(code) => code.boxes(),
         };
         let mut usable: Vec<BoxAddress> = Vec::new();
-        for MarketBox { market, name } in all {
+        for MarketBox { market, name } in listed {
             if let Ok(market) = MarketUrl::try_from(market.clone())
                 && usable.len() < MARKETS_MAX
                 && usable.iter().all(|known| known.market != market)
@@ -147,7 +155,7 @@ impl Scanned {
     pub(crate) fn named_markets(&self) -> Vec<MarketUrl> {
         self.named_boxes()
             .into_iter()
-            .map(|one| one.market)
+            .map(|address| address.market)
             .collect()
     }
 
@@ -156,7 +164,7 @@ impl Scanned {
     pub fn markets(&self, platform: Platform) -> Vec<MarketUrl> {
         self.boxes(platform)
             .into_iter()
-            .map(|one| one.market)
+            .map(|address| address.market)
             .collect()
     }
 
@@ -173,19 +181,23 @@ impl Scanned {
 /// Finds an invitation in a text, or else a counter code.
 ///
 /// # Errors
-/// A refusal that says whether the text is no invitation, cut short, damaged, or from a newer
+/// A refusal that says whether the text is not an invitation, truncated, damaged, or from a newer
 /// version.
 pub fn read_invitation(text: &str) -> Result<Scanned, Refusal> {
-    let found = Invitation::find(text)
-        .map(Scanned::Invitation)
-        .or_else(|error| match CounterCode::find(text) {
-            Ok(code) => Ok(Scanned::Code(code)),
-            Err(InvitationError::CutShort) if error == InvitationError::Damaged => {
-                Err(InvitationError::CutShort)
-            }
-            Err(_) => Err(error),
-        });
-    found.map_err(|error| match error {
+    let error = match Invitation::find(text) {
+        Ok(invitation) => return Ok(Scanned::Invitation(invitation)),
+        Err(error) => error,
+    };
+    let error = match CounterCode::find(text) {
+        Ok(code) => return Ok(Scanned::Code(code)),
+        // A truncated code looks like a damaged invitation.
+        Err(InvitationError::CutShort) if error == InvitationError::Damaged => {
+            InvitationError::CutShort
+        }
+        Err(_) => error,
+    };
+
+    Err(match error {
         InvitationError::NotAnInvitation { begins } => Refusal::NotAnInvitation { begins },
         InvitationError::CutShort => Refusal::InvitationCut {},
         InvitationError::Damaged => Refusal::InvitationDamaged {},
@@ -201,12 +213,18 @@ pub fn read_invitation(text: &str) -> Result<Scanned, Refusal> {
 /// Picks the addresses to print: the first name, IPv4 and IPv6 address of each transport, since the
 /// scanner may be able to use only one of them. If that gives only one, the next address is added.
 pub(super) fn to_name(addresses: &[String]) -> Vec<DialAddress> {
-    let sort = |address: &DialAddress| (discriminant(&address.host), address.transport);
+    let class = |address: &DialAddress| (discriminant(&address.host), address.transport);
     let mut chosen = Vec::new();
     let mut others = Vec::new();
     for address in addresses.iter().filter_map(|text| dial_address(text)) {
-        let is_first = chosen.iter().all(|known| sort(known) != sort(&address));
-        if is_first { &mut chosen } else { &mut others }.push(address);
+        if chosen
+            .iter()
+            .any(|earlier| class(earlier) == class(&address))
+        {
+            others.push(address);
+        } else {
+            chosen.push(address);
+        }
     }
 
     others.truncate(INVITATION_V1_ADDRESSES_MAX.saturating_sub(chosen.len()));

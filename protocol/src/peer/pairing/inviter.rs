@@ -40,8 +40,11 @@ use crate::{
 };
 
 impl Pairings {
-    /// Opens an invitation, and returns its id, text and expiry. It also names a box at each of our
-    /// markets, unless everybody can dial one of `addresses`.
+    /// Opens an invitation, and returns its id, text and expiry. It names some of `addresses`, and
+    /// a box at each of our markets.
+    ///
+    /// # Errors
+    /// [`Refusal::TooManyOpen`], [`Refusal::NoAddress`], or a refusal of the invitee's labels.
     pub fn invite(
         &mut self,
         tx: &mut Tx<'_>,
@@ -49,8 +52,11 @@ impl Pairings {
         lifetime: Duration,
         invitee: Invitee,
     ) -> StepResult<(InvitationId, String, Timestamp)> {
-        let ours = Vec::from_iter(markets::ours(tx)?.iter().map(markets::Market::access));
-        self.invite_at(tx, addresses, &ours, lifetime, invitee)
+        let accesses: Vec<_> = markets::ours(tx)?
+            .iter()
+            .map(markets::Market::access)
+            .collect();
+        self.invite_at(tx, addresses, &accesses, lifetime, invitee)
     }
 
     /// Like [`Self::invite`], with a person's boxes at these markets.
@@ -58,49 +64,54 @@ impl Pairings {
         &mut self,
         tx: &mut Tx<'_>,
         addresses: &[String],
-        ours: &[MarketAccess],
+        accesses: &[MarketAccess],
         lifetime: Duration,
-        Invitee {
+        invitee: Invitee,
+    ) -> StepResult<(InvitationId, String, Timestamp)> {
+        let Invitee {
             account,
             customer,
             ask,
-        }: Invitee,
-    ) -> StepResult<(InvitationId, String, Timestamp)> {
+        } = invitee;
         let is_company = about::is_companys(tx)?;
         if customer.is_some() && !is_company {
             return Err(Refusal::OnlyCompaniesHaveAccounts {}.into());
         }
 
-        account
-            .iter()
-            .chain(&customer)
-            .try_for_each(|label| naming::check_account(label))?;
+        for label in account.iter().chain(&customer) {
+            naming::check_account(label)?;
+        }
         let customer = customer
             .as_deref()
             .map(normalised)
             .filter(|customer| !customer.is_empty());
-        let (most, most_begun) = if is_company {
+
+        let (open_max, begun_max) = if is_company {
             (COMPANY_INVITATIONS_MAX, COMPANY_INVITATIONS_MAX)
         } else {
             (INVITATIONS_MAX, PENDING_MAX)
         };
-        if self.shelf.count_open(tx.wall()) >= most
-            || self.pairings.count(Load::Inviting) >= most_begun
+        if self.shelf.count_open(tx.wall()) >= open_max
+            || self.pairings.count(Load::Inviting) >= begun_max
         {
-            return Err(Refusal::TooManyOpen { most: most as u64 }.into());
+            return Err(Refusal::TooManyOpen {
+                most: open_max as u64,
+            }
+            .into());
         }
 
-        let (chosen, entrance) = Entrance::ways_at(tx, addresses, ours)?;
-        if chosen.is_empty() {
+        let (ways, entrance) = Entrance::ways_at(tx, addresses, accesses)?;
+        if ways.is_empty() {
             return Err(Refusal::NoAddress {}.into());
         }
 
         let secrets = BundleSecrets::generate(tx.rng);
         let expires_s = tx.wall().after(lifetime).as_millis() / 1_000;
         let expires = Timestamp::from_millis(expires_s * 1_000);
-        let invitation = Invitation::named(secrets.bundle().hash(), chosen, expires_s, tx.rng)
+        let invitation = Invitation::named(secrets.bundle().hash(), ways, expires_s, tx.rng)
             .map_err(|_| Refusal::NoAddress {})?;
         let id = shelf::id_for(tx, &invitation.name().expect("it was made with one"))?;
+
         let row = InvitationRow {
             state: InvitationState::Open,
             expires,
@@ -131,108 +142,131 @@ impl Pairings {
         match request {
             PairRequest::First { noise } => self.first(tx, link, None, &noise),
             PairRequest::Named { name, noise } => self.first(tx, link, Some(name), &noise),
-            PairRequest::Fetch { code, receiver } => Ok(self.issue(
-                tx,
-                link,
-                &Fetch {
+            PairRequest::Fetch { code, receiver } => {
+                let fetch = Fetch {
                     code,
                     receiver: &receiver,
-                },
-            )?),
-            PairRequest::Third { attempt, noise } => {
-                let Some(id) = self.attempt(link, attempt) else {
-                    return Ok(Some(PairAnswer::Failed));
                 };
-
-                let pairing = self.pairings.get_mut(id).expect("found by its attempt");
-                let Handshake::InviterAwaitsThird(state) =
-                    std::mem::replace(&mut pairing.handshake, Handshake::Idle)
-                else {
-                    return self.broken(tx, id);
-                };
-
-                match state.on_third(&noise, tx.rng) {
-                    Ok((next, noise)) => {
-                        pairing.handshake = Handshake::InviterAwaitsFifth(Box::new(next));
-                        pairing.deadline = tx.now.running + STEP_DEADLINE;
-                        Ok(Some(PairAnswer::Fourth { noise }))
-                    }
-                    Err(_) => self.broken(tx, id),
-                }
+                Ok(self.issue(tx, link, &fetch)?)
             }
+            PairRequest::Third { attempt, noise } => match self.attempt(link, attempt) {
+                Some(id) => self.on_third(tx, id, &noise),
+                None => Ok(Some(PairAnswer::Failed)),
+            },
             PairRequest::Fifth {
                 attempt,
                 noise,
-                profile: theirs,
-            } => {
-                let Some(id) = self.attempt(link, attempt) else {
-                    return Ok(Some(PairAnswer::Failed));
-                };
-
-                let pairing = self.pairings.get_mut(id).expect("found by its attempt");
-                let Handshake::InviterAwaitsFifth(state) =
-                    std::mem::replace(&mut pairing.handshake, Handshake::Idle)
-                else {
-                    return self.broken(tx, id);
-                };
-
-                let extras = Extras::of(pairing.account.as_ref());
-                let Ok(paired) = state.on_fifth(&noise) else {
-                    return self.broken(tx, id);
-                };
-
-                let (keys, rest) = take_keys(paired);
-                let Ok(theirs) =
-                    open_profile(&keys.profile_key, &rest.transcript, Role::Scanner, &theirs)
-                else {
-                    return self.broken(tx, id);
-                };
-
-                if !by_offer::admits(tx, id, &rest.transcript, &theirs)?
-                    || pairing.code.is_some() && !self.counter.finishes(tx, link)?
-                {
-                    return self.broken(tx, id);
-                }
-
-                let is_public = any_is_open_to_all(&profile.addresses)
-                    || any_is_open_to_all(&theirs.0.addresses);
-                let extras = extras.with_some(pairing.plan_boxes(tx, is_public)?);
-                let ours = extras
-                    .with_some(domain::proof(tx, &rest.transcript, Role::Inviter)?)
-                    .behind(profile.encode());
-                let sealed = seal_profile(
-                    &keys.profile_key,
-                    &rest.transcript,
-                    Role::Inviter,
-                    &ours,
-                    tx,
-                );
-                self.compare(tx, id, keys, rest, theirs)?;
-                Ok(Some(PairAnswer::Done { profile: sealed }))
-            }
+                profile: sealed_profile,
+            } => match self.attempt(link, attempt) {
+                Some(id) => self.on_fifth(tx, id, link, &noise, &sealed_profile, profile),
+                None => Ok(Some(PairAnswer::Failed)),
+            },
             PairRequest::Declined { attempt } => {
-                let declined = self
-                    .pairings
-                    .over(link)
-                    .find(|(_, pairing)| pairing.is_declined_by(attempt));
-                if let Some(id) = declined.map(|(id, _)| id) {
-                    let pairing = self.pairings.get(id).expect("found by its attempt");
-                    // Its clock may be a moment ahead of ours.
-                    let late = pairing.deadline <= tx.now.running + 2 * STEP_DEADLINE;
-                    let is_over = pairing.stage == PairingStage::Waiting && late;
-                    let why = match pairing.stage {
-                        PairingStage::Open => Refusal::BrokenOff {},
-                        _ if is_over => Refusal::PairingTimedOut {},
-                        _ => Refusal::OtherDeclined {},
-                    };
-                    self.broken_off(tx, id)?;
-                    self.abandon(tx, id, why)?;
-                }
+                self.on_declined(tx, link, attempt)?;
                 Ok(Some(PairAnswer::Failed))
             }
         }
     }
 
+    /// Answers message 3 of a pairing with message 4.
+    fn on_third(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: InvitationId,
+        noise: &[u8],
+    ) -> StepResult<Option<PairAnswer>> {
+        let pairing = self.pairings.get_mut(id).expect("found by its attempt");
+        let Handshake::InviterAwaitsThird(state) = pairing.take_handshake() else {
+            return self.broken(tx, id);
+        };
+        let Ok((next, noise)) = state.on_third(noise, tx.rng) else {
+            return self.broken(tx, id);
+        };
+
+        pairing.handshake = Handshake::InviterAwaitsFifth(Box::new(next));
+        pairing.deadline = tx.now.running + STEP_DEADLINE;
+        Ok(Some(PairAnswer::Fourth { noise }))
+    }
+
+    /// Finishes the handshake with message 5 and the scanner's profile, and answers with our
+    /// profile.
+    fn on_fifth(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: InvitationId,
+        link: Link,
+        noise: &[u8],
+        sealed_profile: &[u8],
+        our_profile: &Profile,
+    ) -> StepResult<Option<PairAnswer>> {
+        let pairing = self.pairings.get_mut(id).expect("found by its attempt");
+        let Handshake::InviterAwaitsFifth(state) = pairing.take_handshake() else {
+            return self.broken(tx, id);
+        };
+        let Ok(paired) = state.on_fifth(noise) else {
+            return self.broken(tx, id);
+        };
+
+        let (keys, rest) = take_keys(paired);
+        let Ok(scanner) = open_profile(
+            &keys.profile_key,
+            &rest.transcript,
+            Role::Scanner,
+            sealed_profile,
+        ) else {
+            return self.broken(tx, id);
+        };
+        if !by_offer::admits(tx, id, &rest.transcript, &scanner)? {
+            return self.broken(tx, id);
+        }
+        if pairing.code.is_some() && !self.counter.finishes(tx, link)? {
+            return self.broken(tx, id);
+        }
+
+        let (their_profile, _) = &scanner;
+        let is_public = any_is_open_to_all(&our_profile.addresses)
+            || any_is_open_to_all(&their_profile.addresses);
+        let boxes = pairing.plan_boxes(tx, is_public)?;
+        let proof = domain::proof(tx, &rest.transcript, Role::Inviter)?;
+        let encoded = Extras::of(pairing.account.as_ref())
+            .with_some(boxes)
+            .with_some(proof)
+            .behind(our_profile.encode());
+        let sealed = seal_profile(
+            &keys.profile_key,
+            &rest.transcript,
+            Role::Inviter,
+            &encoded,
+            tx,
+        );
+
+        self.compare(tx, id, keys, rest, scanner)?;
+        Ok(Some(PairAnswer::Done { profile: sealed }))
+    }
+
+    /// Ends the pairing on this link that the other side has declined, if there is one.
+    fn on_declined(&mut self, tx: &mut Tx<'_>, link: Link, attempt: Attempt) -> StoreResult<()> {
+        let declined = self
+            .pairings
+            .over(link)
+            .find(|(_, pairing)| pairing.is_declined_by(attempt));
+        let Some((id, pairing)) = declined else {
+            return Ok(());
+        };
+
+        // The other side also declines when its time is over, and its clock may be a moment ahead
+        // of ours.
+        let is_nearly_due = pairing.deadline <= tx.now.running + 2 * STEP_DEADLINE;
+        let reason = match pairing.stage {
+            PairingStage::Open => Refusal::BrokenOff {},
+            PairingStage::Waiting if is_nearly_due => Refusal::PairingTimedOut {},
+            _ => Refusal::OtherDeclined {},
+        };
+        self.broken_off(tx, id)?;
+        self.abandon(tx, id, reason)
+    }
+
+    /// The pairing that runs over this link under this attempt.
     pub(super) fn attempt(&self, link: Link, attempt: Attempt) -> Option<InvitationId> {
         self.pairings
             .over(link)
@@ -255,14 +289,17 @@ impl Pairings {
         name: Option<[u8; 16]>,
         noise: &[u8],
     ) -> StepResult<Option<PairAnswer>> {
-        let named = name.map(|name| shelf::id_for(tx, &name)).transpose()?;
+        let named_id = match &name {
+            Some(name) => Some(shelf::id_for(tx, name)?),
+            None => None,
+        };
         // The counter has limited this attempt already, so a flood of first messages must not hold
         // it up.
-        if let Some(id) = named
+        if let Some(id) = named_id
             && let Some(pairing) = self.pairings.get_mut(id)
             && pairing.link == Some(link)
         {
-            match std::mem::replace(&mut pairing.handshake, Handshake::Idle) {
+            match pairing.take_handshake() {
                 Handshake::InviterIssued {
                     secrets,
                     invitation,
@@ -278,9 +315,10 @@ impl Pairings {
         }
 
         let found = match name {
-            Some(name) => {
-                shelf::stored(tx, &name)?.map_or(Ok(None), |id| shelf::fits(tx, id, noise))?
-            }
+            Some(name) => match shelf::stored(tx, &name)? {
+                Some(id) => shelf::fits(tx, id, noise)?,
+                None => None,
+            },
             None => self.shelf.search(tx, noise)?,
         };
         let Some((id, mut row, invitation)) = found else {
@@ -302,6 +340,7 @@ impl Pairings {
         tx.put(&Key::invitation(id), &row);
         self.shelf.spend(id, row.expires);
         self.entrances.spend(id);
+
         let Ok(secrets) = secrets else {
             return self.broken(tx, id);
         };
@@ -325,6 +364,7 @@ impl Pairings {
         pairing.attempt = Some(attempt);
         pairing.link = Some(link);
         pairing.deadline = tx.now.running + STEP_DEADLINE;
+
         match Inviter::begin(invitation, secrets, tx.rng)
             .and_then(|inviter| inviter.on_first(noise))
         {
@@ -339,12 +379,12 @@ impl Pairings {
     /// Cancels an unused invitation. Returns whether it was open.
     pub(super) fn cancel(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> StoreResult<bool> {
         let key = Key::invitation(id);
-        let Some(mut row) = tx
-            .get::<InvitationRow>(&key)?
-            .filter(|row| row.state == InvitationState::Open)
-        else {
+        let Some(mut row) = tx.get::<InvitationRow>(&key)? else {
             return Ok(false);
         };
+        if row.state != InvitationState::Open {
+            return Ok(false);
+        }
 
         row.state = InvitationState::Cancelled;
         row.secrets.clear();
@@ -357,19 +397,22 @@ impl Pairings {
 
     /// All invitations that are known.
     pub fn invitations(&self, tx: &Tx<'_>) -> StoreResult<Vec<InvitationView>> {
-        let rows = tx.scan_all::<InvitationRow>(&Key::table(Table::Invitations))?;
-        let view = |(key, row): (Key, InvitationRow)| InvitationView {
-            id: InvitationId::from_bytes(key.sixteen(0)),
-            expires: row.expires,
-            markets: row.markets(),
-            state: match row.state {
+        let mut views = Vec::new();
+        for (key, row) in tx.scan_all::<InvitationRow>(&Key::table(Table::Invitations))? {
+            let state = match row.state {
                 InvitationState::Used => "used",
                 InvitationState::Cancelled => "cancelled",
                 InvitationState::Open if row.expires <= tx.wall() => "expired",
                 InvitationState::Open => "open",
-            },
-        };
-        let mut views: Vec<InvitationView> = rows.into_iter().map(view).collect();
+            };
+            views.push(InvitationView {
+                id: key.invitation_id(),
+                expires: row.expires,
+                markets: row.markets(),
+                state,
+            });
+        }
+
         views.sort_by_key(|view| view.expires);
         Ok(views)
     }
@@ -377,7 +420,7 @@ impl Pairings {
     /// Closes all open invitations.
     pub fn cancel_all(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
         for (key, _) in tx.scan_all::<InvitationRow>(&Key::table(Table::Invitations))? {
-            let id = InvitationId::from_bytes(key.sixteen(0));
+            let id = key.invitation_id();
             if self.cancel(tx, id)? {
                 self.end(tx, id, Refusal::PairingCancelled {});
             }

@@ -20,22 +20,18 @@ impl Pairings {
     /// Handles a failed dial or request. A pairing that has not shown its words yet ends, unless a
     /// try is left.
     pub fn unanswered(&mut self, tx: &mut Tx<'_>, id: InvitationId) {
-        let Some(pairing) = self
-            .pairings
-            .get_mut(id)
-            .filter(|pairing| pairing.stage == PairingStage::Open)
-        else {
+        let Some(pairing) = self.pairings.get_mut(id) else {
             return;
         };
+        if pairing.stage != PairingStage::Open {
+            return;
+        }
 
         let running = tx.now.running;
-        let Some((addresses, tries)) = pairing
-            .tries
-            .as_mut()
-            .and_then(|tries| Some((tries.next(running)?, tries)))
-        else {
-            let why = pairing.silence();
-            return self.end(tx, id, why);
+        let next_addresses = pairing.tries.as_mut().and_then(|tries| tries.next(running));
+        let (Some(addresses), Some(tries)) = (next_addresses, &pairing.tries) else {
+            let reason = pairing.silence();
+            return self.end(tx, id, reason);
         };
 
         pairing.handshake = Handshake::ScannerDialsCounter(Box::new(tries.code.clone()));
@@ -46,13 +42,18 @@ impl Pairings {
             former: pairing.link.take(),
             addresses,
         });
-        // What comes late of the former try must not be taken for this one's.
-        self.outbound_ids.retain(|_, its| *its != id);
+        // A late answer to the previous try must not be taken for this one's.
+        self.outbound_ids.retain(|_, owner| *owner != id);
     }
 
     /// Handles an unsigned refusal of a counter code, which another node may not give. Returns
     /// `false` if this pairing has no further tries.
-    pub(crate) fn turned_away(&mut self, tx: &mut Tx<'_>, id: InvitationId, why: Refusal) -> bool {
+    pub(crate) fn turned_away(
+        &mut self,
+        tx: &mut Tx<'_>,
+        id: InvitationId,
+        refusal: Refusal,
+    ) -> bool {
         let Some(tries) = self
             .pairings
             .get_mut(id)
@@ -61,7 +62,7 @@ impl Pairings {
             return false;
         };
         if tries.refusal != Some(Refusal::CounterBusy {}) {
-            tries.refusal = Some(why);
+            tries.refusal = Some(refusal);
         }
 
         self.unanswered(tx, id);

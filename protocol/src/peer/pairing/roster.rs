@@ -1,8 +1,7 @@
-//! The pairings in memory, with indexes, so that no question about them costs more when there are
-//! thousands.
+//! The pairings in memory, with indexes, so that no query costs more when there are thousands.
 //!
-//! At most one pairing is lent out for changing. It is in no index until the next one is lent, and
-//! each question looks at it separately. So whoever changes a pairing cannot forget an index.
+//! At most one pairing is checked out for changing. It is in no index until the next one is checked
+//! out, and each query looks at it separately. So whoever changes a pairing cannot forget an index.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -39,21 +38,30 @@ impl Roster {
         self.all.remove(&id);
     }
 
-    /// Puts the lent pairing back into the indexes, and takes this one out.
+    /// Puts the pairing that is checked out back into the indexes, and takes this one out.
     fn lend(&mut self, id: InvitationId) {
-        if let Some(former) = self.lent.replace(id)
-            && let Some(pairing) = self.all.get(&former)
-        {
-            self.deadlines.insert((pairing.deadline, former));
-            self.links.extend(pairing.link.map(|link| (link, former)));
-            self.relationships.extend(
-                pairing
-                    .relationship
-                    .map(|relationship| (relationship, former)),
-            );
-            *self.loads.entry(pairing.load()).or_default() += 1;
+        if let Some(previous) = self.lent.replace(id) {
+            self.add_to_indexes(previous);
         }
+        self.remove_from_indexes(id);
+    }
 
+    fn add_to_indexes(&mut self, id: InvitationId) {
+        let Some(pairing) = self.all.get(&id) else {
+            return;
+        };
+
+        self.deadlines.insert((pairing.deadline, id));
+        if let Some(link) = pairing.link {
+            self.links.insert((link, id));
+        }
+        if let Some(relationship) = pairing.relationship {
+            self.relationships.insert(relationship, id);
+        }
+        *self.loads.entry(pairing.load()).or_default() += 1;
+    }
+
+    fn remove_from_indexes(&mut self, id: InvitationId) {
         let Some(pairing) = self.all.get(&id) else {
             return;
         };
@@ -82,41 +90,39 @@ impl Roster {
 
     /// The pairings that run or ran over a link.
     pub(super) fn over(&self, link: Link) -> impl Iterator<Item = (InvitationId, &Pairing)> {
-        let range = (link, InvitationId::from_bytes([0; 16]))
-            ..=(link, InvitationId::from_bytes([0xff; 16]));
-        let lent = self
+        let lowest = (link, InvitationId::from_bytes([0; 16]));
+        let highest = (link, InvitationId::from_bytes([0xff; 16]));
+        let checked_out = self
             .lent()
             .filter(|(_, pairing)| pairing.link == Some(link));
         self.links
-            .range(range)
+            .range(lowest..=highest)
             .filter_map(|(_, id)| self.entry(*id))
-            .chain(lent)
+            .chain(checked_out)
     }
 
     /// The pairing that made a relationship.
     pub(super) fn of(&self, relationship: RelationshipId) -> Option<InvitationId> {
-        let lent = self
-            .lent()
-            .filter(|(_, pairing)| pairing.relationship == Some(relationship));
-        lent.map(|(id, _)| id)
-            .or_else(|| self.relationships.get(&relationship).copied())
+        if let Some((id, pairing)) = self.lent()
+            && pairing.relationship == Some(relationship)
+        {
+            return Some(id);
+        }
+        self.relationships.get(&relationship).copied()
     }
 
     /// The earliest deadline, and whose it is.
     pub(super) fn next(&self) -> Option<(Duration, InvitationId)> {
-        let lent = self.lent().map(|(id, pairing)| (pairing.deadline, id));
-        self.deadlines
-            .first()
-            .copied()
-            .into_iter()
-            .chain(lent)
-            .min()
+        let indexed = self.deadlines.first().copied();
+        let checked_out = self.lent().map(|(id, pairing)| (pairing.deadline, id));
+        indexed.into_iter().chain(checked_out).min()
     }
 
+    /// How many pairings count towards this limit.
     pub(super) fn count(&self, load: Load) -> usize {
-        let is_lent = self
+        let checked_out_counts = self
             .lent()
             .is_some_and(|(_, pairing)| pairing.load() == load);
-        self.loads.get(&load).copied().unwrap_or_default() + usize::from(is_lent)
+        self.loads.get(&load).copied().unwrap_or_default() + usize::from(checked_out_counts)
     }
 }

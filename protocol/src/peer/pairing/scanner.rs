@@ -2,7 +2,7 @@
 
 use allod_crypto::{
     Role, XWingSecret, Zeroizing,
-    pairing::{BundleSecrets, CounterCode, Invitation, Scanner},
+    pairing::{BundleSecrets, CounterCode, Invitation, Scanner, ScannerAwaitsFourth},
 };
 
 use super::{
@@ -42,6 +42,7 @@ use crate::{
 /// The request to send next, and the link to send it over.
 type Next = Option<(Link, PairRequest)>;
 
+/// The state in which a scanner starts the handshake of this invitation, with fresh keys.
 fn about_to_begin(tx: &mut Tx<'_>, invitation: Invitation) -> Handshake {
     Handshake::ScannerDials {
         secrets: Box::new(BundleSecrets::generate(tx.rng)),
@@ -49,6 +50,7 @@ fn about_to_begin(tx: &mut Tx<'_>, invitation: Invitation) -> Handshake {
     }
 }
 
+/// The state in which a scanner dials the maker of the invitation or code in this text.
 fn about_to_dial(tx: &mut Tx<'_>, text: &str) -> Result<Handshake, Refusal> {
     Ok(match read_invitation(text)? {
         Scanned::Invitation(invitation) => about_to_begin(tx, invitation),
@@ -63,42 +65,79 @@ fn check_invitation(tx: &Tx<'_>, invitation: &Invitation) -> StepResult<()> {
     {
         return Err(Refusal::InvitationOwn {}.into());
     }
-    match (tx.wall().as_millis() / 1_000).checked_sub(invitation.expires_unix_s()) {
+    let now_s = tx.wall().as_millis() / 1_000;
+    match now_s.checked_sub(invitation.expires_unix_s()) {
         Some(seconds) => Err(Refusal::InvitationExpired { seconds }.into()),
         None => Ok(()),
     }
 }
 
 /// Refuses a counter code that is our own, or by which we are connected already, unless another
-/// petname is wished or the company says that it does not know us. Erases what an earlier scan left
-/// if our person never confirmed it.
+/// petname is requested or the company says that it does not know us. Erases what an earlier scan
+/// left if our person never confirmed it.
 fn check_code(tx: &mut Tx<'_>, code: &CounterCode, petname: Option<&str>) -> StepResult<()> {
     if CodeRow::named(tx, &code.name())?.is_some() {
         return Err(Refusal::InvitationOwn {}.into());
     }
 
     for id in Arrival::scanned(tx, &code.name())? {
-        let known = Relationship::load(tx, id)?;
-        match known.state {
+        let peer = Relationship::load(tx, id)?;
+        match peer.state {
             PeerState::Closed => {}
             _ if Denied::of(tx, id)?.is_some() => {}
-            PeerState::Pending if !known.confirmed_here => known.erase(tx)?,
-            _ if petname.is_some_and(|wished| wished != known.petname) => {}
+            PeerState::Pending if !peer.confirmed_here => peer.erase(tx)?,
+            _ if petname.is_some_and(|requested| requested != peer.petname) => {}
             PeerState::Pending => {
-                return Err(Refusal::PeerPending {
-                    peer: known.petname,
-                }
-                .into());
+                return Err(Refusal::PeerPending { peer: peer.petname }.into());
             }
             _ => {
-                return Err(Refusal::ConnectedAlready {
-                    peer: known.petname,
-                }
-                .into());
+                return Err(Refusal::ConnectedAlready { peer: peer.petname }.into());
             }
         }
     }
     Ok(())
+}
+
+/// Finishes our half of the handshake with message 4, and returns message 5 with our sealed
+/// profile. `None` if the message is invalid.
+fn answer_fourth(
+    tx: &mut Tx<'_>,
+    pairing: &mut Pairing,
+    state: ScannerAwaitsFourth,
+    noise: &[u8],
+    our_profile: &Profile,
+) -> StoreResult<Option<PairRequest>> {
+    let Some(attempt) = pairing.attempt else {
+        return Ok(None);
+    };
+    let Ok((paired, noise)) = state.on_fourth(noise, tx.rng) else {
+        return Ok(None);
+    };
+
+    let (keys, rest) = take_keys(paired);
+    let proof = domain::proof(tx, &rest.transcript, Role::Scanner)?;
+    let is_public = pairing.is_inviter_public || any_is_open_to_all(&our_profile.addresses);
+    let boxes = pairing.plan_boxes(tx, is_public)?;
+    let encoded = Extras::of(proof.as_ref())
+        .with_some(boxes)
+        .behind(our_profile.encode());
+    let profile = seal_profile(
+        &keys.profile_key,
+        &rest.transcript,
+        Role::Scanner,
+        &encoded,
+        tx,
+    );
+
+    pairing.handshake = Handshake::ScannerAwaitsDone {
+        keys: Box::new(keys),
+        rest: Box::new(rest),
+    };
+    Ok(Some(PairRequest::Fifth {
+        attempt,
+        noise,
+        profile,
+    }))
 }
 
 impl Pairings {
@@ -135,14 +174,16 @@ impl Pairings {
         let mut pairing = Pairing::new(Role::Scanner, tx.now.running + STEP_DEADLINE);
 
         // A different petname means that this is another node at the same address.
-        pairing.connected_as = connected_at(tx, &addresses)?
-            .filter(|known| petname.as_ref().is_none_or(|wished| wished == known));
+        let connected_peer = connected_at(tx, &addresses)?;
+        if petname.is_none() || petname == connected_peer {
+            pairing.connected_as = connected_peer;
+        }
         pairing.wished_petname = petname;
         pairing.named_boxes = scanned.boxes(platform);
         pairing.markets = scanned.markets(platform);
         pairing.is_inviter_public = any_is_open_to_all(&addresses);
         if let Scanned::Code(code) = &scanned {
-            // A code is not used up, so its company need not hear of this. One with a box has
+            // A code is not used up, so its company need not learn of this. One with a box has
             // private addresses, which many nodes share.
             if let Some(peer) = pairing.connected_as.take()
                 && pairing.markets.is_empty()
@@ -152,15 +193,17 @@ impl Pairings {
 
             pairing.code = Some(code.name());
             if platform == Platform::Computer {
-                let (tries, first) = Tries::new(code, id.as_bytes()[0], tx.now.running);
+                let (tries, first_addresses) = Tries::new(code, id.as_bytes()[0], tx.now.running);
                 pairing.tries = Some(Box::new(tries));
-                addresses = first;
+                addresses = first_addresses;
             }
         }
 
         let text = Zeroizing::new(scanned.to_text());
         pairing.handshake = about_to_dial(tx, &text)?;
-        pairing.fallback = (!pairing.markets.is_empty()).then_some(text);
+        if !pairing.markets.is_empty() {
+            pairing.fallback = Some(text);
+        }
         self.pairings.insert(id, pairing);
         Ok((id, scanned, addresses))
     }
@@ -172,14 +215,13 @@ impl Pairings {
         tx: &mut Tx<'_>,
         id: InvitationId,
     ) -> StepResult<Option<(Link, Scanned)>> {
-        let Some(pairing) = self
-            .pairings
-            .get_mut(id)
-            .filter(|pairing| pairing.is_under_way())
-        else {
+        let Some(pairing) = self.pairings.get_mut(id) else {
             return Ok(None);
         };
-        let Some((link, text)) = pairing.link.zip(pairing.fallback.take()) else {
+        if !pairing.is_under_way() {
+            return Ok(None);
+        }
+        let (Some(link), Some(text)) = (pairing.link, pairing.fallback.take()) else {
             return Ok(None);
         };
 
@@ -202,32 +244,32 @@ impl Pairings {
             pairing.connected_as = None;
         }
 
-        match std::mem::replace(&mut pairing.handshake, Handshake::Idle) {
+        match pairing.take_handshake() {
             Handshake::ScannerDials {
                 secrets,
                 invitation,
             } => {
                 pairing.link = Some(link);
                 pairing.deadline = tx.now.running + STEP_DEADLINE;
-                match Scanner::start(&invitation, *secrets, tx.rng) {
-                    Ok((state, noise)) => {
-                        pairing.handshake = Handshake::ScannerAwaitsSecond(Box::new(state));
-                        let request = match invitation.name() {
-                            Some(name) => PairRequest::Named { name, noise },
-                            None => PairRequest::First { noise },
-                        };
-                        Ok(Some((link, request)))
-                    }
-                    Err(_) => self.fail(tx, id, Refusal::PairingFailed {}),
-                }
+                let Ok((state, noise)) = Scanner::start(&invitation, *secrets, tx.rng) else {
+                    return self.fail(tx, id, Refusal::PairingFailed {});
+                };
+
+                pairing.handshake = Handshake::ScannerAwaitsSecond(Box::new(state));
+                let request = match invitation.name() {
+                    Some(name) => PairRequest::Named { name, noise },
+                    None => PairRequest::First { noise },
+                };
+                Ok(Some((link, request)))
             }
             Handshake::ScannerDialsCounter(code) => {
                 pairing.link = Some(link);
-                let patience = pairing
-                    .tries
-                    .as_mut()
-                    .map_or(STEP_DEADLINE, |tries| tries.connected(tx.now.running));
-                pairing.deadline = tx.now.running + patience;
+                let timeout = match &mut pairing.tries {
+                    Some(tries) => tries.connected(tx.now.running),
+                    None => STEP_DEADLINE,
+                };
+                pairing.deadline = tx.now.running + timeout;
+
                 let secret = Box::new(XWingSecret::generate(tx.rng));
                 let request = PairRequest::Fetch {
                     code: code.name(),
@@ -260,17 +302,14 @@ impl Pairings {
 
         pairing.deadline = tx.now.running + STEP_DEADLINE;
         pairing.fallback = None;
-        match (
-            std::mem::replace(&mut pairing.handshake, Handshake::Idle),
-            answer,
-        ) {
+        match (pairing.take_handshake(), answer) {
             (Handshake::ScannerAwaitsInvitation { code, secret }, answer) => {
                 match fetched(&code, *secret, &answer) {
                     Ok(invitation) => {
                         pairing.handshake = about_to_begin(tx, invitation);
                         self.dialled(tx, id, link)
                     }
-                    Err(why) => self.fail(tx, id, why),
+                    Err(reason) => self.fail(tx, id, reason),
                 }
             }
             (Handshake::ScannerAwaitsSecond(_), PairAnswer::Second { attempt, .. })
@@ -281,61 +320,27 @@ impl Pairings {
                 Ok(Some((link, PairRequest::Declined { attempt })))
             }
             (Handshake::ScannerAwaitsSecond(state), PairAnswer::Second { attempt, noise }) => {
-                match state.on_second(&noise, tx.rng) {
-                    Ok((next, noise)) => {
-                        pairing.attempt = Some(attempt);
-                        pairing.handshake = Handshake::ScannerAwaitsFourth(Box::new(next));
-                        Ok(Some((link, PairRequest::Third { attempt, noise })))
-                    }
-                    Err(_) => self.fail(tx, id, Refusal::PairingFailed {}),
-                }
-            }
-            (Handshake::ScannerAwaitsFourth(state), PairAnswer::Fourth { noise }) => {
-                let Some(attempt) = pairing.attempt else {
+                let Ok((next, noise)) = state.on_second(&noise, tx.rng) else {
                     return self.fail(tx, id, Refusal::PairingFailed {});
                 };
-                match state.on_fourth(&noise, tx.rng) {
-                    Ok((paired, noise)) => {
-                        let (keys, rest) = take_keys(paired);
-                        let proof = domain::proof(tx, &rest.transcript, Role::Scanner)?;
-                        let is_public =
-                            pairing.is_inviter_public || any_is_open_to_all(&profile.addresses);
-                        let boxes = pairing.plan_boxes(tx, is_public)?;
-                        let ours = Extras::of(proof.as_ref())
-                            .with_some(boxes)
-                            .behind(profile.encode());
-                        let sealed = seal_profile(
-                            &keys.profile_key,
-                            &rest.transcript,
-                            Role::Scanner,
-                            &ours,
-                            tx,
-                        );
-                        pairing.handshake = Handshake::ScannerAwaitsDone {
-                            keys: Box::new(keys),
-                            rest: Box::new(rest),
-                        };
-
-                        Ok(Some((
-                            link,
-                            PairRequest::Fifth {
-                                attempt,
-                                noise,
-                                profile: sealed,
-                            },
-                        )))
-                    }
-                    Err(_) => self.fail(tx, id, Refusal::PairingFailed {}),
+                pairing.attempt = Some(attempt);
+                pairing.handshake = Handshake::ScannerAwaitsFourth(Box::new(next));
+                Ok(Some((link, PairRequest::Third { attempt, noise })))
+            }
+            (Handshake::ScannerAwaitsFourth(state), PairAnswer::Fourth { noise }) => {
+                match answer_fourth(tx, pairing, *state, &noise, profile)? {
+                    Some(request) => Ok(Some((link, request))),
+                    None => self.fail(tx, id, Refusal::PairingFailed {}),
                 }
             }
-            (Handshake::ScannerAwaitsDone { keys, rest }, PairAnswer::Done { profile: theirs }) => {
-                match open_profile(&keys.profile_key, &rest.transcript, Role::Inviter, &theirs) {
-                    Ok(theirs) => {
-                        self.compare(tx, id, *keys, *rest, theirs)?;
-                        Ok(None)
-                    }
-                    Err(_) => self.fail(tx, id, Refusal::PairingFailed {}),
-                }
+            (Handshake::ScannerAwaitsDone { keys, rest }, PairAnswer::Done { profile: sealed }) => {
+                let Ok(inviter) =
+                    open_profile(&keys.profile_key, &rest.transcript, Role::Inviter, &sealed)
+                else {
+                    return self.fail(tx, id, Refusal::PairingFailed {});
+                };
+                self.compare(tx, id, *keys, *rest, inviter)?;
+                Ok(None)
             }
             (_, PairAnswer::Used) => self.fail(tx, id, Refusal::InvitationUsed {}),
             (_, PairAnswer::Expired) => {
@@ -345,8 +350,9 @@ impl Pairings {
         }
     }
 
-    fn fail(&mut self, tx: &mut Tx<'_>, id: InvitationId, why: Refusal) -> StepResult<Next> {
-        self.end(tx, id, why);
+    /// Ends the pairing, which leaves nothing to send.
+    fn fail(&mut self, tx: &mut Tx<'_>, id: InvitationId, reason: Refusal) -> StepResult<Next> {
+        self.end(tx, id, reason);
         Ok(None)
     }
 }

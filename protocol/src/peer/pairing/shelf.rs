@@ -41,10 +41,11 @@ const TRIALS: Rate = Rate {
 pub(super) struct Shelf {
     /// By the order in which they were made.
     made: BTreeMap<u64, InvitationId>,
-    /// Their places in that order, by expiry.
+    /// Their positions in that order, by expiry.
     ends: BTreeSet<(Timestamp, u64)>,
     /// Those that nobody used or cancelled, by expiry.
     open: BTreeSet<(Timestamp, InvitationId)>,
+    /// Limits the trials beyond [`ALWAYS_TRIED`].
     trials: Allowance,
 }
 
@@ -56,30 +57,30 @@ impl Shelf {
         loop {
             let mut page =
                 tx.scan::<InvitationRow>(&Key::table(Table::Invitations), after.as_ref(), 1_000)?;
-            let is_open = |row: &InvitationRow| row.state == InvitationState::Open;
-            found.extend(
-                page.iter()
-                    .map(|(key, row)| (row.expires, key.sixteen(0), is_open(row))),
-            );
+            for (key, row) in &page {
+                let is_open = row.state == InvitationState::Open;
+                found.push((row.expires, key.invitation_id(), is_open));
+            }
             let Some((last, _)) = page.pop() else { break };
             after = Some(last);
         }
 
         found.sort_unstable();
-        let mut shelf = Self::default();
+        let mut index = Self::default();
         for (expires, id, is_open) in found {
-            shelf.add(id.into(), expires);
+            index.add(id, expires);
             if !is_open {
-                shelf.spend(id.into(), expires);
+                index.spend(id, expires);
             }
         }
-        Ok(shelf)
+        Ok(index)
     }
 
+    /// Adds an open invitation, as the newest.
     pub(super) fn add(&mut self, id: InvitationId, expires: Timestamp) {
-        let place = self.made.last_key_value().map_or(0, |(last, _)| last + 1);
-        self.made.insert(place, id);
-        self.ends.insert((expires, place));
+        let position = self.made.last_key_value().map_or(0, |(last, _)| last + 1);
+        self.made.insert(position, id);
+        self.ends.insert((expires, position));
         self.open.insert((expires, id));
     }
 
@@ -111,8 +112,8 @@ impl Shelf {
             if self.forgets_at().is_none_or(|at| at > tx.wall()) {
                 break;
             }
-            if let Some((expires, place)) = self.ends.pop_first()
-                && let Some(id) = self.made.remove(&place)
+            if let Some((expires, position)) = self.ends.pop_first()
+                && let Some(id) = self.made.remove(&position)
             {
                 self.spend(id, expires);
                 tx.delete(&Key::invitation(id));
@@ -145,12 +146,9 @@ pub(super) fn id_for(tx: &Tx<'_>, name: &[u8; 16]) -> StoreResult<InvitationId> 
 /// The id of the stored invitation of this name. Its last byte may be any, since the home may have
 /// become a shard meanwhile, or have ceased to be one.
 pub(super) fn stored(tx: &Tx<'_>, name: &[u8; 16]) -> StoreResult<Option<InvitationId>> {
-    let rows = tx.scan_raw(
-        &Key::table(Table::Invitations).and(&tx.invitation_tag(name)[..15]),
-        None,
-        1,
-    )?;
-    Ok(rows.first().map(|(key, _)| key.sixteen(0).into()))
+    let prefix = Key::table(Table::Invitations).and(&tx.invitation_tag(name)[..15]);
+    let rows = tx.scan_raw(&prefix, None, 1)?;
+    Ok(rows.first().map(|(key, _)| key.invitation_id()))
 }
 
 /// Returns an invitation if the first message was made by somebody who holds it.
@@ -158,8 +156,10 @@ pub(super) fn fits(tx: &Tx<'_>, id: InvitationId, noise: &[u8]) -> StoreResult<O
     let Some(row) = tx.get::<InvitationRow>(&Key::invitation(id))? else {
         return Ok(None);
     };
-    let invitation = Invitation::from_bytes(&row.raw)
-        .ok()
-        .filter(|one| first_message_is_genuine(one, noise));
-    Ok(invitation.map(|invitation| (id, row, invitation)))
+    match Invitation::from_bytes(&row.raw) {
+        Ok(invitation) if first_message_is_genuine(&invitation, noise) => {
+            Ok(Some((id, row, invitation)))
+        }
+        _ => Ok(None),
+    }
 }

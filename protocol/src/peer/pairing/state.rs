@@ -62,16 +62,21 @@ pub(super) enum Handshake {
     Idle,
 }
 
+/// One pairing, from its invitation until some minutes after its end.
 pub(super) struct Pairing {
     pub(super) stage: PairingStage,
     pub(super) role: Role,
     pub(super) handshake: Handshake,
+    /// The id that the inviter drew when the first message came.
     pub(super) attempt: Option<Attempt>,
     /// What stands for the attempt in our `Declined` and in theirs, once both sides have keys.
     pub(super) decline_tags: Option<[Attempt; 2]>,
     pub(super) link: Option<Link>,
+    /// The pending relationship, once the handshake is finished.
     pub(super) relationship: Option<RelationshipId>,
+    /// The petname of that relationship.
     pub(super) peer: Option<String>,
+    /// The petname that our person typed for the new peer.
     pub(super) wished_petname: Option<String>,
     /// Our name for the inviter, if we are already connected with it.
     pub(super) connected_as: Option<String>,
@@ -98,10 +103,13 @@ pub(super) struct Pairing {
     /// Whether a choice of an offer began it.
     pub(super) by_offer: bool,
     pub(super) sas: Option<Sas>,
+    /// Why it ended.
     pub(super) ended: Option<Refusal>,
+    /// How many further attempts were made with the same invitation.
     pub(super) others_tried: u64,
     /// When it ends by itself, on the monotonic clock.
     pub(super) deadline: Duration,
+    /// The commands that wait, each with the last stage that its caller knows of.
     pub(super) watchers: Vec<(Ticket, PairingStage)>,
 }
 
@@ -112,7 +120,7 @@ pub(super) enum Load {
     Scanning,
     /// Somebody used an invitation that our side made.
     Inviting,
-    /// It is over, has not begun, or was admitted at the pace of the counter.
+    /// It is over, has not begun, or was admitted by the counter's own limits.
     Free,
 }
 
@@ -149,6 +157,11 @@ impl Pairing {
         }
     }
 
+    /// Takes the handshake's state out, since each step consumes it.
+    pub(super) fn take_handshake(&mut self) -> Handshake {
+        std::mem::replace(&mut self.handshake, Handshake::Idle)
+    }
+
     /// Decides on the boxes of the coming relationship, and lists them for our profile. `is_public`
     /// says whether everybody can dial one of the two sides.
     pub(super) fn plan_boxes(
@@ -156,33 +169,42 @@ impl Pairing {
         tx: &mut Tx<'_>,
         is_public: bool,
     ) -> StoreResult<Option<BoxList>> {
-        let ours = markets::ours(tx)?;
-        // Only the side on which a person saw these markets takes them up: who scanned a code, or
+        let our_markets = markets::ours(tx)?;
+        // Only the side on which a person saw these markets uses them: who scanned a code, or
         // who chose an offer.
-        if (self.role == Role::Scanner) != self.by_offer {
+        let person_saw_markets = match self.role {
+            Role::Scanner => !self.by_offer,
+            Role::Inviter => self.by_offer,
+        };
+        if person_saw_markets {
             self.boxes.allow(&self.markets);
         }
         if !is_public || self.link.is_some_and(Link::is_through_market) {
-            self.boxes.need(&ours);
+            self.boxes.need(&our_markets);
         }
 
-        self.boxes.place(&ours, Usage::Open);
+        self.boxes.place(&our_markets, Usage::Open);
         let live_seed = self.live_seed.insert(StoredKey::random(tx.rng));
         Ok(self.boxes.list(&boxes::seed(live_seed.bytes())))
     }
 
     /// The request that tells the other side that this pairing is off, and its link.
     pub(super) fn decline(&self) -> Option<(Link, PairRequest)> {
-        let attempt = self.decline_tags.map(|[ours, _]| ours).or(self.attempt)?;
+        let attempt = match self.decline_tags {
+            Some([our_tag, _]) => our_tag,
+            None => self.attempt?,
+        };
         Some((self.link?, PairRequest::Declined { attempt }))
     }
 
     /// Whether a `Declined` ends it. Whoever carries the messages knows the attempt. That is enough
     /// only until our side has confirmed, since the other side may be paired from then on.
     pub(super) fn is_declined_by(&self, named: Attempt) -> bool {
-        self.decline_tags
-            .is_some_and(|[_, theirs]| allod_crypto::ct_eq(&theirs, &named))
-            || self.attempt == Some(named) && self.stage <= PairingStage::Comparing
+        let has_peer_tag = self
+            .decline_tags
+            .is_some_and(|[_, peer_tag]| allod_crypto::ct_eq(&peer_tag, &named));
+        let attempt_suffices = self.stage <= PairingStage::Comparing;
+        has_peer_tag || (attempt_suffices && self.attempt == Some(named))
     }
 
     pub(super) fn is_under_way(&self) -> bool {
@@ -191,17 +213,18 @@ impl Pairing {
 
     /// Why it ends if the other side does not answer.
     pub(super) fn silence(&self) -> Refusal {
-        let silent = if self.code.is_some() {
+        if let Some(tries) = &self.tries
+            && let Some(refusal) = &tries.refusal
+        {
+            refusal.clone()
+        } else if self.code.is_some() {
             Refusal::CounterSilent {}
         } else {
             Refusal::InviterSilent {}
-        };
-        self.tries
-            .as_ref()
-            .and_then(|tries| tries.refusal.clone())
-            .unwrap_or(silent)
+        }
     }
 
+    /// The limit towards which it counts now.
     pub(super) fn load(&self) -> Load {
         match self.role {
             _ if !self.is_under_way() => Load::Free,
@@ -211,31 +234,30 @@ impl Pairing {
         }
     }
 
+    /// What people see of it.
     pub(super) fn view(&self, id: InvitationId) -> PairingView {
         let account = self.account.clone().map(|account| account.0);
+        let customer = match &self.customer {
+            None if self.role == Role::Inviter => account.clone(),
+            customer => customer.clone(),
+        };
+        let person = match self.stage {
+            PairingStage::Ended => None,
+            _ => self.relationship,
+        };
+        let words = self.sas.map(|sas| sas.words().map(str::to_owned).to_vec());
+        let emoji = self.sas.map(|sas| sas.emoji().map(|emoji| *emoji).to_vec());
+
         PairingView {
             id,
             stage: self.stage,
             peer: self.peer.clone(),
-            words: self
-                .sas
-                .map(|sas| sas.words().map(str::to_owned).to_vec())
-                .unwrap_or_default(),
-            emoji: self
-                .sas
-                .map(|sas| sas.emoji().map(|emoji| *emoji).to_vec())
-                .unwrap_or_default(),
+            words: words.unwrap_or_default(),
+            emoji: emoji.unwrap_or_default(),
             ended: self.ended.clone(),
             others_tried: self.others_tried,
-            person: if self.stage != PairingStage::Ended {
-                self.relationship
-            } else {
-                None
-            },
-            customer: match &self.customer {
-                None if self.role == Role::Inviter => account.clone(),
-                customer => customer.clone(),
-            },
+            person,
+            customer,
             account,
             by_code: self.code.is_some(),
             markets: self.markets.clone(),
@@ -254,6 +276,8 @@ pub(super) struct PairedRest {
     pub(super) transcript: [u8; 32],
 }
 
+/// Derives the keys from a finished handshake's secret, and returns them with the rest of its
+/// result.
 pub(super) fn take_keys(paired: Paired) -> (KeySchedule, PairedRest) {
     let Paired {
         rs,

@@ -33,44 +33,47 @@ pub(super) struct Tries {
     /// its second chance.
     again: Option<Vec<String>>,
     has_connected: bool,
+    /// The end of the time for tries, on the monotonic clock.
     until: Duration,
     /// What a node has answered. `CounterBusy` stays, since it shows that the code is good.
     pub(super) refusal: Option<Refusal>,
 }
 
 impl Tries {
-    /// Also returns the addresses of the first dial. They begin at a place that `drawn` picks, so
-    /// that the scanners of one code spread over its nodes.
-    pub(super) fn new(code: &CounterCode, drawn: u8, running: Duration) -> (Self, Vec<String>) {
-        let mut places = by_place(&Vec::from_iter(code.addresses().iter().map(multiaddr)));
-        let start = usize::from(drawn) % places.len().max(1);
-        places.rotate_left(start);
+    /// Also returns the addresses of the first dial. They begin with a host that `random_byte`
+    /// picks, so that the scanners of one code spread over its nodes.
+    pub(super) fn new(
+        code: &CounterCode,
+        random_byte: u8,
+        running: Duration,
+    ) -> (Self, Vec<String>) {
+        let multiaddrs: Vec<String> = code.addresses().iter().map(multiaddr).collect();
+        let mut hosts = by_place(&multiaddrs);
+        let start = usize::from(random_byte) % hosts.len().max(1);
+        hosts.rotate_left(start);
+        let first_dial = hosts.concat();
 
-        // The first place has probably answered the first dial, so it comes last.
-        let mut alone = Vec::from_iter(
-            places
-                .iter()
-                .cycle()
-                .skip(1)
-                .take(places.len().max(FURTHER_MIN))
-                .cloned(),
-        );
-        alone.reverse();
-        let first = places.concat();
-        let until = running + TRYING;
-        let again = (code.boxes().is_empty() || any_is_open_to_all(&first)).then(|| first.clone());
+        // The first host has probably answered the first dial, so it comes last.
+        let dial_count = hosts.len().max(FURTHER_MIN);
+        let mut single_dials: Vec<_> = hosts
+            .iter()
+            .cycle()
+            .skip(1)
+            .take(dial_count)
+            .cloned()
+            .collect();
+        single_dials.reverse();
 
-        (
-            Self {
-                code: code.clone(),
-                alone,
-                again,
-                has_connected: false,
-                until,
-                refusal: None,
-            },
-            first,
-        )
+        let may_repeat = code.boxes().is_empty() || any_is_open_to_all(&first_dial);
+        let tries = Self {
+            code: code.clone(),
+            alone: single_dials,
+            again: may_repeat.then(|| first_dial.clone()),
+            has_connected: false,
+            until: running + TRYING,
+            refusal: None,
+        };
+        (tries, first_dial)
     }
 
     /// Notes a connection, and returns how long its `Fetch` may take.
@@ -79,12 +82,14 @@ impl Tries {
         self.patience(running)
     }
 
+    /// How long the present try may take: briefly, if another one is left.
     pub(super) fn patience(&self, running: Duration) -> Duration {
         let has_more =
             self.has_connected && !self.alone.is_empty() && running + PATIENCE < self.until;
         if has_more { PATIENCE } else { STEP_DEADLINE }
     }
 
+    /// Takes the addresses of the next dial, unless the tries or their time are used up.
     pub(super) fn next(&mut self, running: Duration) -> Option<Vec<String>> {
         let addresses = if self.has_connected {
             self.alone.pop()

@@ -36,9 +36,13 @@ impl Coded for HintKeyRow {}
 /// What a session of one generation needs.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct KeySet {
+    /// The generation, which each key rotation increases.
     pub generation: u32,
+    /// The id by which the peer calls us.
     pub my_route: RouteId,
+    /// The id by which we call the peer.
     pub their_route: RouteId,
+    /// The pre-shared key of the session handshake.
     pub psk: StoredKey,
 }
 
@@ -61,6 +65,7 @@ pub struct Rekey {
     pub(crate) stage: RekeyStage,
 }
 
+/// How far a key rotation has come on our side, with the secrets that its next step needs.
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) enum RekeyStage {
     /// We are the inviter, and wait for `Reply`.

@@ -63,6 +63,7 @@ impl Relationship {
         }
     }
 
+    /// Makes the keys look old, so that a rotation starts. Only the inviter starts one.
     fn make_rekey_due(&mut self) {
         if self.side == Side::Inviter {
             self.rekeyed_at = Timestamp::from_millis(0);
@@ -71,12 +72,9 @@ impl Relationship {
 
     /// The seed of our boxes.
     pub(crate) fn box_seed(&self) -> SecretKey {
-        boxes::seed(
-            self.live_seed
-                .as_ref()
-                .unwrap_or(&self.signing_seed)
-                .bytes(),
-        )
+        // A relationship of an earlier release has no live seed yet.
+        let seed = self.live_seed.as_ref().unwrap_or(&self.signing_seed);
+        boxes::seed(seed.bytes())
     }
 
     /// The seed of the boxes that an earlier release opened.
@@ -84,18 +82,19 @@ impl Relationship {
         boxes::seed(self.signing_seed.bytes())
     }
 
-    /// Our live key. A relationship of an earlier release has none until its peer is next heard.
+    /// Our live key. A relationship of an earlier release has none until the next contact with its
+    /// peer.
     pub(crate) fn live_signing(&self) -> Option<SigningIdentity> {
         let seed = self.live_seed.as_ref()?.key().derive(b"allod/live-key/1");
         Some(SigningIdentity::from_bytes(seed.expose()))
     }
 
-    /// The live key of the peer's last home that we believed.
+    /// The live key of the peer's last home that we trusted.
     pub(crate) fn their_live_key(&self) -> Option<VerifyKey> {
         self.their_live.map(|key| VerifyKey::from_bytes(key.0))
     }
 
-    /// What the recalls of the loans in this direction are bound to.
+    /// What the recalls of the grants in this direction are bound to.
     #[must_use]
     pub fn recall_binding(&self, direction: Direction) -> RecallBinding {
         let lender = match direction {

@@ -1,5 +1,5 @@
-//! Named sets of clauses: the ready sets, our own sets, a person's defaults, and the sets that a
-//! company signs automatically.
+//! Named sets of clauses: the predefined sets, our own sets, a person's defaults, and the sets that
+//! a company signs automatically.
 //!
 //! Our own sets are records of the kind `terms`, so they can be searched, exported and removed like
 //! any other. Their names are never sent.
@@ -28,7 +28,8 @@ use crate::{
 
 /// The set that matches the built-in agreement. Lending under it needs no signature.
 pub const BUILT_IN: &str = "built-in";
-/// The ready sets. All but the first are named after the codes of the IEEE 7012 roster.
+/// The predefined sets, each with the keywords of its clauses. All but the first are named after
+/// the codes of the IEEE 7012 roster.
 pub const READY: [(&str, &str); 4] = [
     (BUILT_IN, "purpose-only no-sharing drop-copy report-use"),
     (
@@ -67,7 +68,9 @@ fn class(purpose: &Purpose) -> &'static str {
 /// A set of clauses.
 #[derive(Clone, Debug)]
 pub struct Set {
+    /// The code of a predefined set, or our own name for it.
     pub name: String,
+    /// Its clauses, in a fixed order.
     pub clauses: Vec<Clause>,
 }
 
@@ -77,6 +80,7 @@ fn path(record: &str, field: &str) -> Option<FieldPath> {
         .ok()
 }
 
+/// Reads a text field of a record of the kind `terms`.
 fn read(tx: &Tx<'_>, record: &str, field: &str) -> StoreResult<Option<String>> {
     let Some(path) = path(record, field) else {
         return Ok(None);
@@ -99,6 +103,7 @@ fn write(tx: &mut Tx<'_>, record: &str, field: &str, text: String) -> StepResult
     record::write(tx, &path, value, SOURCE_TYPED).map(drop)
 }
 
+/// Finds the predefined set with this code, ignoring case.
 pub(crate) fn ready(name: &str) -> Option<Set> {
     let (name, words) = READY
         .iter()
@@ -109,17 +114,22 @@ pub(crate) fn ready(name: &str) -> Option<Set> {
     })
 }
 
-/// Combines typed clauses and ready sets. A later clause replaces an earlier one on its topic. The
-/// result has a fixed order, so that the order identifies nobody.
+/// Combines typed clauses and predefined sets. A later clause replaces an earlier one on its topic.
+/// The result has a fixed order, so that the order identifies nobody.
 fn compose<'t>(typed: impl Iterator<Item = &'t str>) -> Result<Vec<Clause>, Refusal> {
     let mut all: Vec<Clause> = Vec::new();
     for typed in typed {
-        let new = ready(typed)
-            .map(|set| set.clauses)
-            .or_else(|| clauses::parse(typed).map(|clause| vec![clause]));
-        for clause in new.ok_or_else(|| Refusal::NoSuchClause {
-            word: typed.to_owned(),
-        })? {
+        let new_clauses = if let Some(set) = ready(typed) {
+            set.clauses
+        } else if let Some(clause) = clauses::parse(typed) {
+            vec![clause]
+        } else {
+            return Err(Refusal::NoSuchClause {
+                word: typed.to_owned(),
+            });
+        };
+
+        for clause in new_clauses {
             let topic = clauses::topic(&clause.machine);
             all.retain(|earlier| {
                 *earlier != clause && (topic.is_none() || clauses::topic(&earlier.machine) != topic)
@@ -128,7 +138,9 @@ fn compose<'t>(typed: impl Iterator<Item = &'t str>) -> Result<Vec<Clause>, Refu
         }
     }
 
-    all.sort_by_cached_key(|clause| clauses::place(&clause.machine).unwrap_or(usize::MAX));
+    all.sort_by_cached_key(|clause| {
+        clauses::predefined_index(&clause.machine).unwrap_or(usize::MAX)
+    });
     let text = Text {
         salt: [0; 16],
         clauses: all,
@@ -148,6 +160,7 @@ fn find(tx: &Tx<'_>, name: &str) -> StoreResult<Option<Set>> {
     })))
 }
 
+/// Loads the predefined or own set with this name, and refuses if there is none.
 pub(crate) fn named(tx: &Tx<'_>, name: &str) -> StepResult<Set> {
     Ok(find(tx, name)?.ok_or_else(|| Refusal::NoSuchTerms {
         name: name.to_owned(),
@@ -157,7 +170,10 @@ pub(crate) fn named(tx: &Tx<'_>, name: &str) -> StepResult<Set> {
 /// Whether these machine lines cover every topic of the built-in agreement.
 #[must_use]
 pub fn covers_basics(machine_lines: &[&str]) -> bool {
-    let mut basics = READY[0].1.split(' ').filter_map(clauses::Ready::named);
+    let (_, built_in_keywords) = READY[0];
+    let mut basics = built_in_keywords
+        .split(' ')
+        .filter_map(clauses::Ready::named);
     basics.all(|basic| {
         machine_lines
             .iter()
@@ -165,11 +181,13 @@ pub fn covers_basics(machine_lines: &[&str]) -> bool {
     })
 }
 
+/// Makes a text from clauses and a fresh salt.
 pub(crate) fn salted(tx: &mut Tx<'_>, clauses: Vec<Clause>) -> Text {
     let salt = tx.random_bytes();
     Text { salt, clauses }
 }
 
+/// The code of the predefined set that has exactly these clauses.
 pub(crate) fn code_of(clauses: &[Clause]) -> Option<String> {
     READY
         .iter()
@@ -178,18 +196,19 @@ pub(crate) fn code_of(clauses: &[Clause]) -> Option<String> {
         .map(|set| set.name)
 }
 
+/// Loads the predefined sets, followed by our own in the order of their names.
 pub(crate) fn all(tx: &Tx<'_>) -> StepResult<Vec<Set>> {
     let kind = Kind::parse("terms").expect("a kind");
-    let records = record::export(
-        tx,
-        Some(&kind),
-        &Page {
-            limit: usize::MAX,
-            after: None,
-        },
-    )?
-    .items;
-    let mut own: Vec<&str> = records.iter().map(|one| one.record.id.as_str()).collect();
+    let everything = Page {
+        limit: usize::MAX,
+        after: None,
+    };
+    let records = record::export(tx, Some(&kind), &everything)?.items;
+
+    let mut own: Vec<&str> = records
+        .iter()
+        .map(|exported| exported.record.id.as_str())
+        .collect();
     own.sort_unstable();
     let names = READY.iter().map(|(code, _)| *code).chain(own);
     Ok(names
@@ -211,6 +230,7 @@ pub(crate) fn default_for(tx: &Tx<'_>, purpose: &Purpose) -> StepResult<Set> {
     named(tx, BUILT_IN)
 }
 
+/// Loads the sets that the company signs automatically.
 pub(crate) fn accepted(tx: &Tx<'_>) -> StoreResult<Vec<Set>> {
     read(tx, ACCEPTED, "sets")?
         .unwrap_or_default()
@@ -219,7 +239,7 @@ pub(crate) fn accepted(tx: &Tx<'_>) -> StoreResult<Vec<Set>> {
         .collect()
 }
 
-/// The ready sets that a company's profile announces.
+/// The predefined sets that a company's profile announces.
 pub(crate) fn announced(tx: &Tx<'_>) -> StoreResult<Option<AcceptedTerms>> {
     let mut codes: Vec<String> = accepted(tx)?
         .iter()
@@ -232,6 +252,7 @@ pub(crate) fn announced(tx: &Tx<'_>) -> StoreResult<Option<AcceptedTerms>> {
 
 impl Coded for AcceptedTerms {}
 
+/// The key of the row with the sets that we last announced to this peer.
 fn told_key(peer: RelationshipId) -> Key {
     Key::table(Table::Terms).and(peer.as_bytes())
 }
@@ -256,6 +277,7 @@ pub(crate) fn tell(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<Option<
 /// A set, and what it is used for.
 #[derive(Clone, Debug)]
 pub struct Listed {
+    /// The set.
     pub set: Set,
     /// The purposes and classes that it is the default for, or [`ALL`].
     pub default_for: Vec<String>,
@@ -266,17 +288,24 @@ pub struct Listed {
 /// Operations on sets. Each returns the sets that it concerns.
 #[derive(Debug)]
 pub enum Sets {
+    /// Lists all sets.
     List,
+    /// Shows the set with this name.
     Show(String),
     /// Writes a set of our own. What was signed before stays as it is.
     New {
+        /// The set's name.
         name: String,
+        /// Keywords of clauses, codes of predefined sets, or sentences.
         clauses: Vec<String>,
+        /// Whether it may overwrite a set of the same name.
         replace: bool,
     },
     /// Makes a set the default for a purpose, a class or [`ALL`].
     Default {
+        /// The set's name.
         name: String,
+        /// The purpose, the class or [`ALL`].
         scope: String,
     },
     /// Replaces the list of sets that the company signs automatically.
@@ -295,69 +324,84 @@ impl Task for Sets {
                 name,
                 clauses,
                 replace,
-            } => {
-                let is_id = ["t-", "s-", "a-"]
-                    .iter()
-                    .any(|prefix| name.starts_with(prefix));
-                if is_id || ready(&name).is_some() || [DEFAULTS, ACCEPTED].contains(&name.as_str())
-                {
-                    return Err(Refusal::BadTermsName { name }.into());
-                }
-                if !replace && find(tx, &name)?.is_some() {
-                    return Err(Refusal::TermsExist { name }.into());
-                }
-
-                compose(clauses.iter().map(String::as_str))?;
-                write(tx, &name, "clauses", clauses.join("\n"))?;
-                vec![named(tx, &name)?]
-            }
+            } => vec![create(tx, name, &clauses, replace)?],
             Self::Default { .. } if is_company => return Err(Refusal::OnlyPeoplePropose {}.into()),
             Self::Default { name, scope } => {
-                let scope = match Purpose::parse(&scope) {
-                    Ok(purpose) => purpose.to_string(),
-                    Err(_) if scope == ALL || CLASSES.contains(&scope.as_str()) => scope,
-                    Err(near) => {
-                        return Err(Refusal::NoSuchScope {
-                            word: scope,
-                            nearest: near.join(", "),
-                        }
-                        .into());
-                    }
-                };
+                let scope = parse_scope(scope)?;
                 let set = named(tx, &name)?;
                 write(tx, DEFAULTS, &scope, set.name.clone())?;
                 vec![set]
             }
             Self::Accept(_) if !is_company => return Err(Refusal::OnlyCompaniesAccept {}.into()),
             Self::Accept(names) => {
-                names
-                    .iter()
-                    .try_for_each(|name| named(tx, name).map(drop))?;
+                for name in &names {
+                    named(tx, name)?;
+                }
                 write(tx, ACCEPTED, "sets", names.join("\n"))?;
                 tx.note(Note::ProfileChanged);
                 accepted(tx)?
             }
         };
+
         let accepted = accepted(tx)?;
-        let mut defaults = Vec::new();
-
-        if !is_company {
-            for scope in [ALL].into_iter().chain(CLASSES).chain(Purpose::all()) {
-                let name = read(tx, DEFAULTS, scope)?
-                    .or_else(|| (scope == ALL).then(|| BUILT_IN.to_owned()));
-                defaults.extend(name.map(|name| (name, scope.to_owned())));
-            }
-        }
-
-        let listed = |set: Set| Listed {
-            default_for: defaults
-                .iter()
-                .filter(|(name, _)| *name == set.name)
-                .map(|(_, scope)| scope.clone())
-                .collect(),
-            is_accepted: accepted.iter().any(|one| one.name == set.name),
-            set,
+        let defaults = if is_company {
+            Vec::new()
+        } else {
+            load_defaults(tx)?
         };
-        Ok(sets.into_iter().map(listed).collect())
+
+        let mut views = Vec::new();
+        for set in sets {
+            let scopes = defaults.iter().filter(|(name, _)| *name == set.name);
+            views.push(Listed {
+                default_for: scopes.map(|(_, scope)| scope.clone()).collect(),
+                is_accepted: accepted.iter().any(|other| other.name == set.name),
+                set,
+            });
+        }
+        Ok(views)
     }
+}
+
+/// Validates and stores a set of our own.
+fn create(tx: &mut Tx<'_>, name: String, clauses: &[String], replace: bool) -> StepResult<Set> {
+    let looks_like_id = ["t-", "s-", "a-"]
+        .iter()
+        .any(|prefix| name.starts_with(prefix));
+    let is_reserved = ready(&name).is_some() || [DEFAULTS, ACCEPTED].contains(&name.as_str());
+    if looks_like_id || is_reserved {
+        return Err(Refusal::BadTermsName { name }.into());
+    }
+    if !replace && find(tx, &name)?.is_some() {
+        return Err(Refusal::TermsExist { name }.into());
+    }
+
+    compose(clauses.iter().map(String::as_str))?;
+    write(tx, &name, "clauses", clauses.join("\n"))?;
+    named(tx, &name)
+}
+
+/// Normalises the scope of a default: a purpose, a class of purposes or [`ALL`].
+fn parse_scope(scope: String) -> Result<String, Refusal> {
+    match Purpose::parse(&scope) {
+        Ok(purpose) => Ok(purpose.to_string()),
+        Err(_) if scope == ALL || CLASSES.contains(&scope.as_str()) => Ok(scope),
+        Err(nearest) => Err(Refusal::NoSuchScope {
+            word: scope,
+            nearest: nearest.join(", "),
+        }),
+    }
+}
+
+/// Loads a person's defaults, as pairs of a set's name and a scope.
+fn load_defaults(tx: &Tx<'_>) -> StoreResult<Vec<(String, String)>> {
+    let mut defaults = Vec::new();
+    for scope in [ALL].into_iter().chain(CLASSES).chain(Purpose::all()) {
+        match read(tx, DEFAULTS, scope)? {
+            Some(name) => defaults.push((name, scope.to_owned())),
+            None if scope == ALL => defaults.push((BUILT_IN.to_owned(), scope.to_owned())),
+            None => {}
+        }
+    }
+    Ok(defaults)
 }

@@ -58,7 +58,7 @@ impl Followers {
         &mut self,
         tx: &mut Tx<'_>,
         path: &FieldPath,
-        gone: Option<u64>,
+        removed_version: Option<u64>,
         whose: Whose,
         concerned: impl Fn(RelationshipId, &Selector) -> bool,
     ) -> StoreResult<BTreeSet<(RelationshipId, GrantId)>> {
@@ -67,20 +67,17 @@ impl Followers {
             return Ok(marked);
         }
 
-        let found = self.found(tx, path, whose, concerned)?;
-        for (grant, row) in found {
+        let followers = self.found(tx, path, whose, concerned)?;
+        for (grant, row) in followers {
             if row.not_after.is_some_and(|end| tx.wall() >= end) {
                 continue;
             }
 
-            let record_tag = tx.record_tag(&path.record);
-            tx.put(
-                &Key::due(grant, row.selector, record_tag),
-                &DueRow {
-                    record: path.record.clone(),
-                    gone,
-                },
-            );
+            let mark = DueRow {
+                record: path.record.clone(),
+                gone: removed_version,
+            };
+            mark.put(tx, grant, row.selector);
             marked.insert((row.relationship, grant));
             tx.touch(row.relationship);
         }
@@ -97,7 +94,7 @@ impl Followers {
         Ok(!self.none && !self.of_column(tx, kind, field)?.is_empty())
     }
 
-    /// The `concerned` peers that would be told if this field changed.
+    /// The `concerned` peers that would be notified if this field changed.
     pub fn of_field(
         &mut self,
         tx: &Tx<'_>,
@@ -124,25 +121,26 @@ impl Followers {
         whose: Whose,
         concerned: impl Fn(RelationshipId, &Selector) -> bool,
     ) -> StoreResult<Vec<(GrantId, FollowerRow)>> {
-        let literal = Selector::Field(path.clone());
+        let by_name = Selector::Field(path.clone());
         let column = Selector::Column {
             kind: path.record.kind.clone(),
             field: path.field.clone(),
         };
-        let mut found = followers(tx, &literal, self.among.as_deref())?;
-        found.retain(|(_, row)| concerned(row.relationship, &literal));
+        let mut found = followers(tx, &by_name, self.among.as_deref())?;
+        found.retain(|(_, row)| concerned(row.relationship, &by_name));
 
         // A company may lend one column to all its customers, so only those are read who can get
         // this record.
-        let of_column: &[_] = match whose {
+        let column_followers: &[_] = match whose {
             Whose::Nobody => &[],
             Whose::Peer(peer) => &followers_among(tx, &column, peer)?,
             Whose::Ours | Whose::Everybody => self.of_column(tx, &path.record.kind, &path.field)?,
         };
-        let may_be_withheld = !of_column.is_empty()
+        let may_be_withheld = !column_followers.is_empty()
             && (gift::is_given(&path.record)
-                || whose != Whose::Ours && !about::given(tx, &path.record)?.contains(&path.field));
-        for (id, row) in of_column
+                || (whose != Whose::Ours
+                    && !about::given(tx, &path.record)?.contains(&path.field)));
+        for (id, row) in column_followers
             .iter()
             .filter(|(_, row)| concerned(row.relationship, &column))
         {
@@ -177,6 +175,7 @@ impl Followers {
     }
 }
 
+/// Loads the followers of a selector, either all or only those `among` some grants.
 fn followers(
     tx: &Tx<'_>,
     selector: &Selector,
@@ -184,18 +183,19 @@ fn followers(
 ) -> StoreResult<Vec<(GrantId, FollowerRow)>> {
     if let Some(grants) = among {
         let tag = tx.selector_tag(selector);
-        let row = |id: &GrantId| {
-            tx.get(&Key::follower(tag, *id))
-                .map(|row| Some((*id, row?)))
-                .transpose()
-        };
-        return grants.iter().filter_map(row).collect();
+        let mut found = Vec::new();
+        for id in grants {
+            if let Some(row) = tx.get(&Key::follower(tag, *id))? {
+                found.push((*id, row));
+            }
+        }
+        return Ok(found);
     }
 
     let rows = tx.scan_all::<FollowerRow>(&Key::followers_of(tx.selector_tag(selector)))?;
     Ok(rows
         .into_iter()
-        .map(|(key, row)| (GrantId::from_bytes(key.sixteen(16)), row))
+        .map(|(key, row)| (GrantId::from_bytes(key.second_id()), row))
         .collect())
 }
 

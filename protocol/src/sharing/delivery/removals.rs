@@ -1,4 +1,5 @@
-//! Finds the removed fields of which a holder has not heard, and which it can therefore still read.
+//! Finds the removed fields whose removal has not reached a holder, which can therefore still read
+//! them.
 
 use std::collections::BTreeSet;
 
@@ -35,33 +36,36 @@ pub(crate) fn unheard_removals(
     peer: &Relationship,
     grant: &Grant,
 ) -> StoreResult<Vec<Selector>> {
-    let lent = |place| grant.still_lent(place).map(|lent| &lent.selector);
+    let live_selector = |index| grant.still_lent(index).map(|lent| &lent.selector);
     let mut removed = Vec::new();
     for (key, row) in tx.scan::<DueRow>(&Key::due_of(grant.id), None, SEARCHED_MAX)? {
-        if let Some(selector) = lent(key.selector())
+        if let Some(selector) = live_selector(key.selector())
             && row.gone.is_some()
         {
-            let (Selector::Field(FieldPath { field, .. }) | Selector::Column { field, .. }) =
-                selector;
             removed.push(Selector::Field(FieldPath {
                 record: row.record,
-                field: field.clone(),
+                field: selector.field().clone(),
             }));
         }
     }
 
-    let own = log::own(tx, peer)?;
-    for sequence in (own.acknowledged + 1..own.next).take(SEARCHED_MAX) {
-        let entry =
-            log::kept(tx, peer, own.log, sequence)?.filter(|entry| entry.kind == Cells::KIND);
-        let cells = entry
-            .and_then(|entry| Cells::decode(&entry.bytes).ok())
-            .filter(|cells| cells.grant == grant.id);
-        let gone = cells
-            .iter()
-            .flat_map(|cells| &cells.cells)
-            .filter(|cell| cell.gone && cell.record.is_none());
-        removed.extend(gone.filter_map(|cell| lent(cell.selector)).cloned());
+    let own_log = log::own(tx, peer)?;
+    for sequence in (own_log.acknowledged + 1..own_log.next).take(SEARCHED_MAX) {
+        if let Some(entry) = log::kept(tx, peer, own_log.log, sequence)?
+            && entry.kind == Cells::KIND
+            && let Ok(body) = Cells::decode(&entry.bytes)
+            && body.grant == grant.id
+        {
+            let removals = body
+                .cells
+                .iter()
+                .filter(|cell| cell.gone && cell.record.is_none());
+            removed.extend(
+                removals
+                    .filter_map(|cell| live_selector(cell.selector))
+                    .cloned(),
+            );
+        }
     }
     Ok(removed)
 }
@@ -77,8 +81,9 @@ pub(crate) fn peers_with_due_removals(tx: &Tx<'_>) -> StepResult<BTreeSet<Relati
     let due = tx.scan::<DueRow>(&Key::table(Table::Due), None, SEARCHED_IN_ALL_MAX)?;
     let removals = due.into_iter().filter(|(_, row)| row.gone.is_some());
     let grants: BTreeSet<GrantId> = removals
-        .map(|(key, _)| GrantId::from_bytes(key.sixteen(0)))
+        .map(|(key, _)| GrantId::from_bytes(key.first_id()))
         .collect();
+
     let mut peers = BTreeSet::new();
     for id in grants {
         match Grant::named(tx, &id.long()) {

@@ -12,6 +12,7 @@ use crate::model::refusal::Refusal;
 /// How far a reader is on one shard.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Position {
+    /// The shard's number.
     pub shard: u8,
     /// `None` at its start.
     pub after: Option<Cursor>,
@@ -19,12 +20,37 @@ pub struct Position {
     pub is_relisting: bool,
 }
 
+impl Position {
+    fn to_part(self) -> String {
+        let separator = if self.is_relisting { 'r' } else { '-' };
+        let cursor = self
+            .after
+            .map(|cursor| cursor.to_string())
+            .unwrap_or_default();
+        format!("{:02x}{separator}{cursor}", self.shard)
+    }
+
+    fn parse_part(part: &str) -> Option<Self> {
+        let (shard, cursor) = part.split_once(['-', 'r'])?;
+        let after = if cursor.is_empty() {
+            None
+        } else {
+            Some(cursor.parse().ok()?)
+        };
+        Some(Self {
+            shard: u8::from_str_radix(shard, 16).ok()?,
+            after,
+            is_relisting: part.contains('r'),
+        })
+    }
+}
+
 /// The positions, in the order in which the shards have their next turn. No shard stands twice.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Positions(pub Vec<Position>);
 
 impl Positions {
-    /// The start of a feed that begins again.
+    /// The positions at the start of a feed that begins again.
     #[must_use]
     pub fn again(shards: &[u8]) -> Self {
         // A single shard's end is the feed's end, so nothing needs to be remembered.
@@ -83,18 +109,8 @@ impl fmt::Display for Positions {
             return cursor.fmt(f);
         }
 
-        let part = |Position {
-                        shard,
-                        after,
-                        is_relisting,
-                    }: &Position| {
-            let after = after.map(|cursor| cursor.to_string()).unwrap_or_default();
-            format!(
-                "{shard:02x}{}{after}",
-                if *is_relisting { 'r' } else { '-' }
-            )
-        };
-        f.write_str(&Vec::from_iter(self.0.iter().map(part)).join("."))
+        let parts: Vec<_> = self.0.iter().copied().map(Position::to_part).collect();
+        f.write_str(&parts.join("."))
     }
 }
 
@@ -110,27 +126,21 @@ impl FromStr for Positions {
             }]));
         }
 
-        let mut seen = BTreeSet::new();
-        let part = |part: &str| {
-            let (shard, after) = part.split_once(['-', 'r'])?;
-            let shard = u8::from_str_radix(shard, 16)
-                .ok()
-                .filter(|shard| seen.insert(*shard))?;
-            let after = if after.is_empty() {
-                None
-            } else {
-                Some(after.parse().ok()?)
-            };
-            Some(Position {
-                shard,
-                after,
-                is_relisting: part.contains('r'),
-            })
-        };
-        let positions = text.split('.').map(part).collect::<Option<_>>().map(Self);
-        positions
-            .filter(|positions| positions.to_string() == text)
-            .ok_or(Refusal::BadCursor {})
+        let mut shards = BTreeSet::new();
+        let mut positions = Self::default();
+        for part in text.split('.') {
+            let position = Position::parse_part(part).ok_or(Refusal::BadCursor {})?;
+            if !shards.insert(position.shard) {
+                return Err(Refusal::BadCursor {});
+            }
+            positions.0.push(position);
+        }
+
+        // Only the canonical spelling is valid.
+        if positions.to_string() != text {
+            return Err(Refusal::BadCursor {});
+        }
+        Ok(positions)
     }
 }
 

@@ -46,11 +46,11 @@ struct DecisionRow {
 #[derive(Debug, Serialize, Deserialize)]
 struct AnsweredRow([u8; 8]);
 
-/// Separates the loans that need a gift to be accepted from those that an older program made.
+/// Separates the grants that need a gift to be accepted from those that an older release made.
 #[derive(Debug, Default, Serialize, Deserialize)]
 struct EraRow {
-    /// Loans from before this count were made and shown to the person when every gift counted. They
-    /// are left unchanged.
+    /// Grants from before this count were made and shown to the person when every gift counted.
+    /// They are left unchanged.
     loans_from: u64,
     /// The count up to which the giver of each gift is recorded.
     noted: u64,
@@ -66,14 +66,14 @@ fn era(tx: &Tx<'_>) -> StoreResult<Option<EraRow>> {
 
 /// Increments the gift counter for a delivery or an acceptance, and returns the new value.
 pub(super) fn advance(tx: &mut Tx<'_>) -> StoreResult<u64> {
-    let noted = count(tx)? + 1;
+    let counter = count(tx)? + 1;
     let row = EraRow {
-        noted,
+        noted: counter,
         ..era(tx)?.unwrap_or_default()
     };
-    tx.put(&Key::meta("gifts"), &super::CountRow(noted));
+    tx.put(&Key::meta("gifts"), &super::CountRow(counter));
     tx.put(&Key::meta("gifts-era"), &row);
-    Ok(noted)
+    Ok(counter)
 }
 
 fn is_gift(grant: &Grant) -> bool {
@@ -89,8 +89,9 @@ pub(super) fn note_giver(tx: &mut Tx<'_>, grant: &Grant) -> StoreResult<()> {
     Ok(())
 }
 
-pub(super) fn giver(tx: &Tx<'_>, by: Scoped<GrantId>) -> StoreResult<Option<RelationshipId>> {
-    Ok(tx.get(&Key::giver(by))?.map(|PeerRef(giver)| giver))
+/// The peer that sent values under `origin` unasked. `None` if they answered a request.
+pub(super) fn giver(tx: &Tx<'_>, origin: Scoped<GrantId>) -> StoreResult<Option<RelationshipId>> {
+    Ok(tx.get(&Key::giver(origin))?.map(|PeerRef(giver)| giver))
 }
 
 /// Notes that an answer held the value with this digest. The field counts whenever it has that
@@ -102,6 +103,7 @@ pub(super) fn note_answered(tx: &mut Tx<'_>, path: &FieldPath, digest: [u8; 8]) 
     );
 }
 
+/// Whether an answer to a rights request held the value with this digest.
 pub(super) fn was_answered(tx: &Tx<'_>, path: &FieldPath, digest: [u8; 8]) -> StoreResult<bool> {
     let row: Option<AnsweredRow> = tx.get(&Key::answered(
         tx.record_tag(&path.record),
@@ -114,7 +116,8 @@ fn decision(tx: &Tx<'_>, giver: RelationshipId, kind: &Kind) -> StoreResult<Opti
     tx.get(&Key::decision(giver, tx.kind_tag(kind)))
 }
 
-/// The counts from which a field is our own. 0 means always, and `None` means that it is not.
+/// The values of the gift counter from which a field counts as our own. 0 means always, and `None`
+/// means that it does not.
 struct Standing {
     /// The giver of its current value, if that was unsolicited.
     giver: Option<RelationshipId>,
@@ -124,27 +127,28 @@ struct Standing {
     first: Option<u64>,
 }
 
-/// `row` is the key of the field's [`GiftRow`].
-fn standing(tx: &Tx<'_>, kind: &Kind, row: &Key) -> StoreResult<Standing> {
-    let own = Standing {
+/// Determines since when a field counts as our own. `row_key` is the key of its [`GiftRow`].
+fn standing(tx: &Tx<'_>, kind: &Kind, row_key: &Key) -> StoreResult<Standing> {
+    let always_ours = Standing {
         giver: None,
         since: Some(0),
         first: Some(0),
     };
-    let Some((by, digest)) = tx.get::<GiftRow>(row)?.and_then(|row| row.last) else {
-        return Ok(own);
+    let Some((origin, digest)) = tx.get::<GiftRow>(row_key)?.and_then(|row| row.last) else {
+        return Ok(always_ours);
     };
-    let Some(giver) = giver(tx, by)? else {
-        return Ok(own);
+    let Some(giver) = giver(tx, origin)? else {
+        return Ok(always_ours);
     };
 
-    let answered: Option<AnsweredRow> =
-        tx.get(&Key::answered(row.sixteen(0), row.number(16).to_be_bytes()))?;
+    let record_tag = row_key.first_id();
+    let field_tag = row_key.number(16).to_be_bytes();
+    let answered: Option<AnsweredRow> = tx.get(&Key::answered(record_tag, field_tag))?;
     if answered
         .as_ref()
         .is_some_and(|answered| answered.0 == digest)
     {
-        return Ok(own);
+        return Ok(always_ours);
     }
 
     let (since, first) =
@@ -152,7 +156,7 @@ fn standing(tx: &Tx<'_>, kind: &Kind, row: &Key) -> StoreResult<Standing> {
     Ok(Standing {
         giver: Some(giver),
         since,
-        first: answered.map(|_| 0).or(first),
+        first: if answered.is_some() { Some(0) } else { first },
     })
 }
 
@@ -164,14 +168,14 @@ fn passes(
     field: &FieldName,
     test: impl Fn(Standing) -> bool,
 ) -> StoreResult<bool> {
-    let of_field = key(tx, record, field);
+    let field_key = key(tx, record, field);
     if !field.is_id() {
-        return Ok(test(standing(tx, &record.kind, &of_field)?));
+        return Ok(test(standing(tx, &record.kind, &field_key)?));
     }
 
     let keys = tx.keys(&Key::gifts_of(tx.record_tag(record)))?;
-    for row in keys.iter().filter(|row| **row != of_field) {
-        if test(standing(tx, &record.kind, row)?) {
+    for row_key in keys.iter().filter(|row_key| **row_key != field_key) {
+        if test(standing(tx, &record.kind, row_key)?) {
             return Ok(true);
         }
     }
@@ -183,38 +187,39 @@ pub(crate) fn waits(tx: &Tx<'_>, record: &RecordPath, field: &FieldName) -> Stor
     Ok(is_given(record) && !passes(tx, record, field, |standing| standing.since.is_some())?)
 }
 
-/// Whether a field's present value has been our own since before a loan of ours began.
+/// Whether a field's present value has been our own since before a grant of ours began.
 pub(super) fn counts_for(
     tx: &Tx<'_>,
-    loan: &Grant,
+    grant: &Grant,
     record: &RecordPath,
     field: &FieldName,
 ) -> StoreResult<bool> {
-    Ok(is_older(tx, loan)?
+    Ok(is_older(tx, grant)?
         || passes(tx, record, field, |standing| {
-            is_before(standing.since, loan)
+            is_before(standing.since, grant)
         })?)
 }
 
-/// Whether any value of a field may have been our own when a loan of ours began.
+/// Whether any value of a field may have been our own when a grant of ours began.
 pub(super) fn counted_for(
     tx: &Tx<'_>,
-    loan: &Grant,
+    grant: &Grant,
     record: &RecordPath,
     field: &FieldName,
 ) -> StoreResult<bool> {
-    Ok(is_older(tx, loan)?
+    Ok(is_older(tx, grant)?
         || passes(tx, record, field, |standing| {
-            is_before(standing.first, loan)
+            is_before(standing.first, grant)
         })?)
 }
 
-fn is_older(tx: &Tx<'_>, loan: &Grant) -> StoreResult<bool> {
-    Ok(era(tx)?.is_some_and(|era| loan.gifts_before < era.loans_from))
+/// Whether a release made the grant in which gifts did not need to be accepted.
+fn is_older(tx: &Tx<'_>, grant: &Grant) -> StoreResult<bool> {
+    Ok(era(tx)?.is_some_and(|era| grant.gifts_before < era.loans_from))
 }
 
-fn is_before(count: Option<u64>, loan: &Grant) -> bool {
-    count.is_some_and(|count| count <= loan.gifts_before)
+fn is_before(count: Option<u64>, grant: &Grant) -> bool {
+    count.is_some_and(|count| count <= grant.gifts_before)
 }
 
 /// Who gave a field's value unasked, and whether it waits for acceptance. A field that the person
@@ -235,9 +240,9 @@ pub(crate) fn of_field(
 /// Fills in who gave a record unasked, and which of its fields wait for acceptance.
 pub(crate) fn mark(tx: &Tx<'_>, exported: &mut ExportedRecord) -> StoreResult<()> {
     for (field, view) in &exported.fields {
-        let (giver, waits) = of_field(tx, &exported.record, field, &view.source)?;
+        let (giver, is_waiting) = of_field(tx, &exported.record, field, &view.source)?;
         exported.giver = exported.giver.or(giver);
-        if waits {
+        if is_waiting {
             exported.waiting.push(field.clone());
         }
     }
@@ -251,29 +256,32 @@ pub(crate) fn is_unwanted(tx: &Tx<'_>, grant: &Grant) -> StoreResult<bool> {
         return Ok(false);
     }
 
-    let mut said = Vec::new();
+    // For each selector: accepted, refused, or not decided yet.
+    let mut decisions = Vec::new();
     for lent in grant
         .selectors
         .iter()
         .filter(|lent| lent.taken_back.is_none())
     {
         let row = decision(tx, grant.relationship, &stored_kind(lent.selector.kind()))?;
-        said.push(row.map(|row| row.since.is_some()));
+        decisions.push(row.map(|row| row.since.is_some()));
     }
 
     Ok(if about::is_companys(tx)? {
-        said.iter().any(|said| *said != Some(true))
+        decisions.iter().any(|accepted| *accepted != Some(true))
     } else {
-        said.iter().all(|said| *said == Some(false))
+        decisions.iter().all(|accepted| *accepted == Some(false))
     })
 }
 
 /// Our decision on one giver and kind.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Decision {
+    /// The relationship with the giver.
     pub giver: RelationshipId,
     /// Our name for the giver.
     pub peer: String,
+    /// The kind of the given records.
     pub kind: Kind,
     /// `None` if we have not decided yet.
     pub accepted: Option<bool>,
@@ -285,7 +293,9 @@ pub struct Decision {
 pub struct Decide {
     /// A petname, or a prefix of a relationship's id.
     pub peer: String,
+    /// The kind of the given records.
     pub kind: Kind,
+    /// `true` accepts them, and `false` refuses them.
     pub accepts: bool,
 }
 
@@ -319,8 +329,8 @@ impl Task for Decide {
         };
         tx.put(&Key::decision(giver.id, tx.kind_tag(&kind)), &row);
         tx.changed.push(RecordChange::Gift(giver.id, kind.clone()));
-        let mut unwanted = Vec::new();
 
+        let mut unwanted = Vec::new();
         for grant in Grant::open_with(tx, giver.id)? {
             let has_kind = grant
                 .selectors
@@ -331,15 +341,13 @@ impl Task for Decide {
             }
         }
 
-        Ok((
-            Decision {
-                giver: giver.id,
-                peer: giver.petname,
-                kind,
-                accepted: Some(self.accepts),
-            },
-            unwanted,
-        ))
+        let decision = Decision {
+            giver: giver.id,
+            peer: giver.petname,
+            kind,
+            accepted: Some(self.accepts),
+        };
+        Ok((decision, unwanted))
     }
 }
 
@@ -348,6 +356,7 @@ impl Task for Decide {
 pub struct Decided {
     /// As in [`Decide`].
     pub peer: String,
+    /// The kind of the given records.
     pub kind: Kind,
 }
 
@@ -375,27 +384,29 @@ impl Task for Decisions {
     type Output = Vec<Decision>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let mut said: std::collections::BTreeMap<_, _> =
-            self.0.into_iter().map(|of| (of, None)).collect();
+        let mut accepted_by_pair: std::collections::BTreeMap<_, _> =
+            self.0.into_iter().map(|pair| (pair, None)).collect();
         for row in tx.rows::<DecisionRow>(&Key::decisions())? {
-            said.insert((row.giver, row.kind), Some(row.since.is_some()));
+            accepted_by_pair.insert((row.giver, row.kind), Some(row.since.is_some()));
         }
 
-        let mut all: Vec<Decision> = Vec::new();
-        for ((giver, kind), accepted) in said {
-            let peer = match all.last().filter(|last| last.giver == giver) {
+        let mut decisions: Vec<Decision> = Vec::new();
+        for ((giver, kind), accepted) in accepted_by_pair {
+            let peer = match decisions.last().filter(|last| last.giver == giver) {
                 Some(last) => Some(last.peer.clone()),
                 None => Relationship::find(tx, giver)?.map(|relationship| relationship.petname),
             };
-            all.extend(peer.map(|peer| Decision {
-                giver,
-                peer,
-                kind,
-                accepted,
-            }));
+            if let Some(peer) = peer {
+                decisions.push(Decision {
+                    giver,
+                    peer,
+                    kind,
+                    accepted,
+                });
+            }
         }
 
-        all.sort_by(|one, other| one.peer.cmp(&other.peer));
-        Ok(all)
+        decisions.sort_by(|a, b| a.peer.cmp(&b.peer));
+        Ok(decisions)
     }
 }

@@ -32,17 +32,18 @@ pub(crate) fn by_giver(
     tx: &Tx<'_>,
     answers: &BTreeMap<[u8; 16], RelationshipId>,
 ) -> StepResult<BTreeMap<RelationshipId, Vec<GivenRecord>>> {
+    // A gift row has only the tag of its record, so the paths are found in a second pass.
     let mut givers = BTreeMap::new();
     let mut after = None;
     loop {
         let mut rows =
             tx.scan::<GiftRow>(&Key::table(Table::Gifts), after.as_ref(), ROWS_AT_ONCE)?;
         for (key, row) in &rows {
-            if let Some((by, _)) = row.last
-                && !givers.contains_key(&key.sixteen(0))
-                && let Some(giver) = giver(tx, by, answers)?
+            if let Some((origin, _)) = row.last
+                && !givers.contains_key(&key.first_id())
+                && let Some(giver) = giver(tx, origin, answers)?
             {
-                givers.insert(key.sixteen(0), (giver, None));
+                givers.insert(key.first_id(), (giver, None));
             }
         }
         let Some((last, _)) = rows.pop() else { break };
@@ -77,10 +78,10 @@ pub(crate) fn by_giver(
 
 fn giver(
     tx: &Tx<'_>,
-    by: Scoped<GrantId>,
+    origin: Scoped<GrantId>,
     answers: &BTreeMap<[u8; 16], RelationshipId>,
 ) -> StoreResult<Option<RelationshipId>> {
-    Ok(acceptance::giver(tx, by)?.or(answers.get(by.as_bytes()).copied()))
+    Ok(acceptance::giver(tx, origin)?.or(answers.get(origin.as_bytes()).copied()))
 }
 
 /// Deletes the values of a record that the person has not accepted.
@@ -93,8 +94,8 @@ pub(crate) fn drop_unaccepted(tx: &mut Tx<'_>, given: &GivenRecord) -> StepResul
     };
     let mut waiting = Vec::new();
     for field in &row.fields {
-        let (_, waits) = acceptance::of_field(tx, path, &field.name, &field.source)?;
-        if waits {
+        let (_, is_waiting) = acceptance::of_field(tx, path, &field.name, &field.source)?;
+        if is_waiting {
             waiting.push(&field.name);
         }
     }
@@ -103,9 +104,10 @@ pub(crate) fn drop_unaccepted(tx: &mut Tx<'_>, given: &GivenRecord) -> StepResul
         take_out(tx, path, None)?;
         return Ok(forget(tx, given.tag)?);
     }
-    waiting
-        .into_iter()
-        .try_for_each(|field| drop_field(tx, path, field))
+    for field in waiting {
+        drop_field(tx, path, field)?;
+    }
+    Ok(())
 }
 
 /// Deletes all that one peer gave, with its earlier versions. What the person typed into these
@@ -116,41 +118,7 @@ pub(crate) fn drop_all(
     records: &[GivenRecord],
 ) -> StepResult<()> {
     for given in records {
-        let row = given
-            .path
-            .as_ref()
-            .map(|path| record::row_of(tx, path))
-            .transpose()?
-            .flatten();
-        let Some(row) = row else {
-            forget(tx, given.tag)?;
-            continue;
-        };
-
-        let path = row.path();
-        let theirs = Vec::from_iter(
-            row.fields
-                .iter()
-                .filter(|field| field.source.starts_with(SOURCE_PREFIX)),
-        );
-        if theirs.len() == row.fields.len() {
-            take_out(tx, &path, None)?;
-            forget(tx, given.tag)?;
-            continue;
-        }
-        theirs
-            .into_iter()
-            .try_for_each(|field| drop_field(tx, &path, &field.name))?;
-        for (key, VersionRow(former)) in tx.scan_all(&Key::all_versions_of(given.tag))? {
-            if former.source.starts_with(SOURCE_PREFIX) {
-                tx.delete(&key);
-                tx.delete(&Key::long_value(
-                    given.tag,
-                    tx.field_tag(&former.name),
-                    former.version,
-                ));
-            }
-        }
+        drop_given_values(tx, given)?;
     }
 
     // The table's other rows, which are decisions and digests, have longer keys.
@@ -158,6 +126,41 @@ pub(crate) fn drop_all(
     for key in tx.keys(&Key::table(Table::Acceptance))? {
         if key.as_bytes().len() == giver_key_bytes && tx.get(&key)? == Some(PeerRef(giver)) {
             tx.delete(&key);
+        }
+    }
+    Ok(())
+}
+
+/// Deletes the given fields of one record with their earlier versions, or the whole record if it
+/// has no others.
+fn drop_given_values(tx: &mut Tx<'_>, given: &GivenRecord) -> StepResult<()> {
+    let row = match &given.path {
+        Some(path) => record::row_of(tx, path)?,
+        None => None,
+    };
+    let Some(row) = row else {
+        return Ok(forget(tx, given.tag)?);
+    };
+
+    let path = row.path();
+    let given_fields: Vec<_> = row
+        .fields
+        .iter()
+        .filter(|field| field.source.starts_with(SOURCE_PREFIX))
+        .collect();
+    if given_fields.len() == row.fields.len() {
+        take_out(tx, &path, None)?;
+        return Ok(forget(tx, given.tag)?);
+    }
+
+    for field in given_fields {
+        drop_field(tx, &path, &field.name)?;
+    }
+    for (key, VersionRow(former)) in tx.scan_all(&Key::all_versions_of(given.tag))? {
+        if former.source.starts_with(SOURCE_PREFIX) {
+            tx.delete(&key);
+            let field_tag = tx.field_tag(&former.name);
+            tx.delete(&Key::long_value(given.tag, field_tag, former.version));
         }
     }
     Ok(())

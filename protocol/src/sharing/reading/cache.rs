@@ -7,7 +7,7 @@
 
 use std::collections::{BTreeSet, HashMap, VecDeque};
 
-use allod_crypto::{Domain, ExtractedKey, SealedKey};
+use allod_crypto::{Domain, ExtractedKey, SealedKey, SecretKey};
 
 use super::{
     choice::{Candidate, Choice, Question},
@@ -15,7 +15,7 @@ use super::{
 };
 use crate::{
     model::{
-        id::{GrantId, LogId, RelationshipId, Scoped},
+        id::{GrantId, LogId, Pseudonym, RelationshipId, Scoped},
         limits::READ_CACHE_MAX_BYTES,
         path::FieldPath,
         purpose::Purpose,
@@ -37,7 +37,10 @@ use crate::{
         table::{Key, Table},
         tx::{StepError, Tx},
     },
-    wire::{body::CellPlace, header::Hash},
+    wire::{
+        body::{CellContent, CellPlace},
+        header::Hash,
+    },
 };
 
 /// The estimated sizes of one cached peer, and of one selector with its keys.
@@ -54,6 +57,7 @@ pub struct ReadCache {
     size_bytes: usize,
 }
 
+/// What is cached of one lender.
 struct Lender {
     petname: String,
     state: PeerState,
@@ -85,7 +89,9 @@ struct Held {
 }
 
 struct CachedSelector {
+    /// The position of its grant in [`Lender::grants`].
     slot: usize,
+    /// Its index in that grant.
     place: u16,
     keys: Keys,
 }
@@ -104,16 +110,113 @@ enum Keys {
     Column(Vec<(u32, ExtractedKey)>),
 }
 
+/// A cached selector that covers the path of a read.
+#[derive(Clone, Copy)]
+struct Hit<'a> {
+    held: &'a Held,
+    selector: &'a CachedSelector,
+    /// The record's pseudonym, if the selector is a column.
+    record: Option<Pseudonym>,
+}
+
+/// The result of opening a cell whose key exists.
+struct Opened {
+    /// `None` if the cell does not decrypt.
+    content: Option<CellContent>,
+    /// The key that was loaded for it, if none was cached.
+    new_keys: Option<Keys>,
+}
+
+impl<'a> Hit<'a> {
+    fn candidate(&self) -> Candidate<'a> {
+        Candidate {
+            grant: &self.held.grant,
+            scoped: self.held.scoped,
+            place: self.selector.place,
+            record: self.record,
+        }
+    }
+
+    fn load_key(&self, tx: &Tx<'_>, epoch: u32) -> StoreResult<Option<SecretKey>> {
+        field_key(tx, self.held.scoped, self.selector.place, epoch)
+    }
+
+    /// Opens the cell of a single field. `None` if its key is gone. The associated data is only
+    /// computed if no key is cached.
+    fn open_field(
+        &self,
+        tx: &Tx<'_>,
+        cell: &HeldCell<'_>,
+        aad: impl FnOnce() -> Vec<u8>,
+    ) -> StoreResult<Option<Opened>> {
+        let open = |key: &SealedKey| content_of(&key.open(cell.sealed, padding(None)).ok()?);
+        if let Some(key) = self.selector.keys.of_cell(cell) {
+            return Ok(Some(Opened {
+                content: open(key),
+                new_keys: None,
+            }));
+        }
+
+        let Some(field_key) = self.load_key(tx, cell.epoch)? else {
+            return Ok(None);
+        };
+        let key = SealedKey::of(&field_key, Domain::Cell, &aad(), cell.sealed)
+            .ok()
+            .map(Box::new);
+        Ok(Some(Opened {
+            content: key.as_deref().and_then(open),
+            new_keys: key.map(|key| Keys::of_one(cell, key)),
+        }))
+    }
+
+    /// Opens the cell of one record in a column. `None` if the column's key is gone.
+    fn open_in_column(
+        &self,
+        tx: &Tx<'_>,
+        cell: &HeldCell<'_>,
+        record: Pseudonym,
+        aad: impl Fn() -> Vec<u8>,
+    ) -> StoreResult<Option<Opened>> {
+        let open = |key: &ExtractedKey| {
+            opened_cell(
+                &record_key_of(key, record),
+                Some(record),
+                &aad(),
+                cell.sealed,
+            )
+        };
+        if let Some(key) = self.selector.keys.of_column(cell.epoch) {
+            return Ok(Some(Opened {
+                content: open(key),
+                new_keys: None,
+            }));
+        }
+
+        let Some(field_key) = self.load_key(tx, cell.epoch)? else {
+            return Ok(None);
+        };
+        let key = field_key.extracted();
+        Ok(Some(Opened {
+            content: open(&key),
+            new_keys: Some(Keys::Column(vec![(cell.epoch, key)])),
+        }))
+    }
+}
+
 /// A value that was read, with the grant and selector that allowed it.
 pub struct Reading {
+    /// The value, with its origin.
     pub view: FieldView,
+    /// The grant that allowed the read.
     pub grant: GrantId,
+    /// The index of the selector in that grant.
     pub selector: u16,
 }
 
 /// The result of [`ReadCache::peer`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CachedPeer {
+    /// The relationship with the peer.
     pub id: RelationshipId,
     /// Whether it is paired and has addresses, so that we can ask it for updates.
     pub can_be_asked: bool,
@@ -153,11 +256,11 @@ impl ReadCache {
             return Ok(None);
         }
 
-        let asked = peer.as_asked(id);
+        let cached = peer.as_asked(id);
         if !self.names.contains_key(petname) {
             self.names.insert(petname.to_owned(), id);
         }
-        Ok(Some(asked))
+        Ok(Some(cached))
     }
 
     /// Reads one field of a cached peer. On `None` the caller reads from the store, which explains
@@ -171,7 +274,7 @@ impl ReadCache {
         id: RelationshipId,
         path: &FieldPath,
         purpose: Option<&Purpose>,
-        heard: Option<Timestamp>,
+        peer_now: Option<Timestamp>,
     ) -> StoreResult<Option<Reading>> {
         let Some(peer) = self.peers.get_mut(&id) else {
             return Ok(None);
@@ -180,25 +283,15 @@ impl ReadCache {
             return Ok(None);
         }
 
-        let now = relationship_now(tx.wall(), peer.head, heard);
+        let now = relationship_now(tx.wall(), peer.head, peer_now);
         let text = path.text();
         let record = parse_pseudonym(path.record.id.as_str());
         let column_text = record.map(|_| path.column_text());
-        let literal = peer.places.get(text.as_str());
-        let column = column_text
-            .as_ref()
-            .and_then(|text| peer.places.get(text.as_str()));
-        let candidates = literal.into_iter().flatten().map(|at| (at, None));
-        let candidates = candidates.chain(column.into_iter().flatten().map(|at| (at, record)));
-        let mut found = candidates
-            .filter_map(|(at, record)| Some((peer.grants[at.slot].as_ref()?, at, record)));
+        let mut hits = peer
+            .hits(&text, None)
+            .chain(column_text.iter().flat_map(|text| peer.hits(text, record)));
 
-        let candidates = found.clone().map(|(held, at, record)| Candidate {
-            grant: &held.grant,
-            scoped: held.scoped,
-            place: at.place,
-            record,
-        });
+        let candidates = hits.clone().map(|hit| hit.candidate());
         let question = Question {
             peer: &peer.petname,
             path,
@@ -206,100 +299,46 @@ impl ReadCache {
             now,
             head: peer.head,
         };
-
         let (position, stored) = match question.choose(tx, candidates) {
             Ok(Choice::Stored(position, stored)) => (position, stored),
             // Grants that ended are not cached, and one of them may explain a refusal better.
             Ok(Choice::Live(_)) | Err(StepError::Refused(_)) => return Ok(None),
-            Err(stop) => return Err(stop.into_fault()),
+            Err(error) => return Err(error.into_fault()),
         };
-        let (held, at, record) = found
+
+        let hit = hits
             .nth(position)
             .expect("the choice is one of the candidates");
         let cell = HeldCell::read(&stored)?;
         let selector_text = match column_text.as_deref() {
-            Some(column_text) if record.is_some() => column_text,
+            Some(column_text) if hit.record.is_some() => column_text,
             _ => &text,
         };
-
-        let aad = || {
-            let bound_to = CellPlace {
-                relationship: &peer.tag,
-                log: peer.log,
-                grant: held.grant.id,
-                selector: &held.grant.selectors[usize::from(at.place)].selector,
-                record,
-                epoch: cell.epoch,
-                version: cell.version,
-                agreement: &held.grant.agreement,
-            };
-            bound_to.aad_of(&[selector_text.as_bytes()])
+        let aad = || peer.cell_aad(&hit, &cell, selector_text);
+        let opened = match hit.record {
+            None => hit.open_field(tx, &cell, aad)?,
+            Some(record) => hit.open_in_column(tx, &cell, record, aad)?,
         };
-
-        let (content, fresh) = match record {
-            None => {
-                let made = match at.keys.of_cell(&cell) {
-                    Some(_) => None,
-                    None => {
-                        let Some(key) = field_key(tx, held.scoped, at.place, cell.epoch)? else {
-                            return Ok(None);
-                        };
-                        SealedKey::of(&key, Domain::Cell, &aad(), cell.sealed)
-                            .ok()
-                            .map(Box::new)
-                    }
-                };
-                let key = at.keys.of_cell(&cell).or(made.as_deref());
-                let plain = key.and_then(|key| key.open(cell.sealed, padding(record)).ok());
-                (
-                    plain.and_then(|plain| content_of(&plain)),
-                    made.map(|key| Keys::of_one(&cell, key)),
-                )
-            }
-            Some(of) => {
-                let made = match at.keys.of_column(cell.epoch) {
-                    Some(_) => None,
-                    None => {
-                        field_key(tx, held.scoped, at.place, cell.epoch)?.map(|key| key.extracted())
-                    }
-                };
-                let Some(key) = at.keys.of_column(cell.epoch).or(made.as_ref()) else {
-                    return Ok(None);
-                };
-
-                let content = opened_cell(&record_key_of(key, of), record, &aad(), cell.sealed);
-                (
-                    content,
-                    made.map(|key| Keys::Column(vec![(cell.epoch, key)])),
-                )
-            }
-        };
-
-        let content =
-            content.ok_or_else(|| StoreFault::damaged("a cell that was held does not open"))?;
-        let slot = at.slot;
-        let place = at.place;
-        let grant = held.grant.id;
-        if let Some(keys) = fresh {
-            peer.keep(selector_text, slot, place, keys);
-        }
-        let Some(held) = &peer.grants[slot] else {
+        let Some(Opened { content, new_keys }) = opened else {
             return Ok(None);
         };
+        let content =
+            content.ok_or_else(|| StoreFault::damaged("a cell that was held does not open"))?;
 
-        let view = held_view(
-            &peer.petname,
-            held.shown.clone(),
-            text,
-            content.value,
-            cell.version,
-            content.at_s,
-        );
+        let slot = hit.selector.slot;
+        let index = hit.selector.place;
+        let grant = hit.held.grant.id;
+        let shown_id = hit.held.shown.clone();
+        drop(hits);
+        if let Some(keys) = new_keys {
+            peer.keep(selector_text, slot, index, keys);
+        }
 
+        let view = held_view(&peer.petname, shown_id, text, content, cell.version);
         Ok(Some(Reading {
             view,
             grant,
-            selector: place,
+            selector: index,
         }))
     }
 
@@ -309,7 +348,7 @@ impl ReadCache {
         self.peers
             .values()
             .flat_map(|peer| peer.places.values().flatten())
-            .map(|at| at.keys.count())
+            .map(|selector| selector.keys.count())
             .sum()
     }
 
@@ -323,20 +362,18 @@ impl ReadCache {
                 continue;
             };
 
-            let sixteen = |offset| Key::from_stored(key.to_vec()).sixteen(offset);
+            let id_at = |offset| Key::from_stored(key.to_vec()).sixteen(offset);
             match table {
                 Table::Petnames => self.names.clear(),
-                Table::Relationships => {
-                    self.stale(sixteen(0), |peer| peer.stale.relationship = true)
-                }
-                Table::TheirLogs => self.stale(sixteen(0), |peer| peer.stale.head = true),
+                Table::Relationships => self.stale(id_at(0), |peer| peer.stale.relationship = true),
+                Table::TheirLogs => self.stale(id_at(0), |peer| peer.stale.head = true),
                 Table::Grants | Table::EndedGrants => {
-                    let grant = GrantId::from_bytes(sixteen(16));
-                    self.stale(sixteen(0), |peer| peer.drop_grant(grant));
+                    let grant = GrantId::from_bytes(id_at(16));
+                    self.stale(id_at(0), |peer| peer.drop_grant(grant));
                 }
                 Table::FieldKeys => {
                     if let Some((id, grant)) =
-                        self.grants.get(&Scoped::from_stored(sixteen(0))).copied()
+                        self.grants.get(&Scoped::from_stored(id_at(0))).copied()
                     {
                         self.stale(*id.as_bytes(), |peer| peer.drop_keys(grant));
                     }
@@ -346,6 +383,7 @@ impl ReadCache {
         }
     }
 
+    /// Changes a cached peer, and keeps the cache's total size correct.
     fn stale(&mut self, id: [u8; 16], change: impl FnOnce(&mut Lender)) {
         if let Some(peer) = self.peers.get_mut(&RelationshipId::from_bytes(id)) {
             self.size_bytes -= peer.size_bytes;
@@ -368,17 +406,17 @@ impl ReadCache {
         }
 
         if peer.stale.head {
-            let Some(their) = tx.get::<log::TheirLog>(&Key::their_log(id))? else {
+            let Some(their_log) = tx.get::<log::TheirLog>(&Key::their_log(id))? else {
                 return Ok(false);
             };
-            peer.head = their.head;
+            peer.head = their_log.head;
             peer.stale.head = false;
         }
         if peer.stale.grants.is_empty() {
             return Ok(true);
         }
 
-        let before = peer.size_bytes;
+        let size_before = peer.size_bytes;
         for grant in std::mem::take(&mut peer.stale.grants) {
             match tx
                 .get::<Grant>(&Key::grant(id, grant))?
@@ -394,7 +432,7 @@ impl ReadCache {
             }
         }
 
-        self.size_bytes = self.size_bytes - before + peer.size_bytes;
+        self.size_bytes = self.size_bytes - size_before + peer.size_bytes;
         Ok(true)
     }
 
@@ -461,6 +499,39 @@ impl Stale {
 }
 
 impl Lender {
+    /// The cached selectors with this text.
+    fn hits<'a>(
+        &'a self,
+        text: &str,
+        record: Option<Pseudonym>,
+    ) -> impl Iterator<Item = Hit<'a>> + Clone + use<'a> {
+        let selectors = self.places.get(text).into_iter().flatten();
+        selectors.filter_map(move |selector| {
+            let held = self.grants[selector.slot].as_ref()?;
+            Some(Hit {
+                held,
+                selector,
+                record,
+            })
+        })
+    }
+
+    /// The associated data to which a cell of this lender is bound.
+    fn cell_aad(&self, hit: &Hit<'_>, cell: &HeldCell<'_>, selector_text: &str) -> Vec<u8> {
+        let grant = &hit.held.grant;
+        let binding = CellPlace {
+            relationship: &self.tag,
+            log: self.log,
+            grant: grant.id,
+            selector: grant.selector(hit.selector.place),
+            record: hit.record,
+            epoch: cell.epoch,
+            version: cell.version,
+            agreement: &grant.agreement,
+        };
+        binding.aad_of(&[selector_text.as_bytes()])
+    }
+
     fn as_asked(&self, id: RelationshipId) -> CachedPeer {
         CachedPeer {
             id,
@@ -474,13 +545,13 @@ impl Lender {
             .iter()
             .position(Option::is_none)
             .unwrap_or(self.grants.len());
-        for place in grant.live_selectors() {
-            let text = grant.selector(place).text().into_boxed_str();
-            let here = self.places.entry(text).or_default();
-            here.reserve_exact(1);
-            here.push(CachedSelector {
+        for index in grant.live_selectors() {
+            let text = grant.selector(index).text().into_boxed_str();
+            let selectors = self.places.entry(text).or_default();
+            selectors.reserve_exact(1);
+            selectors.push(CachedSelector {
                 slot,
-                place,
+                place: index,
                 keys: Keys::None,
             });
         }
@@ -508,11 +579,11 @@ impl Lender {
         };
 
         self.size_bytes -= held.grant.selectors.len() * SELECTOR_BYTES;
-        for place in held.grant.live_selectors() {
-            let text = held.grant.selector(place).text();
-            if let Some(here) = self.places.get_mut(text.as_str()) {
-                here.retain(|at| at.slot != slot);
-                if here.is_empty() {
+        for index in held.grant.live_selectors() {
+            let text = held.grant.selector(index).text();
+            if let Some(selectors) = self.places.get_mut(text.as_str()) {
+                selectors.retain(|selector| selector.slot != slot);
+                if selectors.is_empty() {
                     self.places.remove(text.as_str());
                 }
             }
@@ -525,16 +596,16 @@ impl Lender {
             return;
         };
 
-        for place in held.grant.live_selectors() {
-            let text = held.grant.selector(place).text();
-            for at in self
-                .places
-                .get_mut(text.as_str())
-                .into_iter()
-                .flatten()
-                .filter(|at| at.slot == slot)
+        for index in held.grant.live_selectors() {
+            let text = held.grant.selector(index).text();
+            let Some(selectors) = self.places.get_mut(text.as_str()) else {
+                continue;
+            };
+            for selector in selectors
+                .iter_mut()
+                .filter(|selector| selector.slot == slot)
             {
-                at.keys = Keys::None;
+                selector.keys = Keys::None;
             }
         }
     }
@@ -545,12 +616,15 @@ impl Lender {
             .position(|held| held.as_ref().is_some_and(|held| held.grant.id == id))
     }
 
-    fn keep(&mut self, text: &str, slot: usize, place: u16, keys: Keys) {
-        let mut here = self.places.get_mut(text).into_iter().flatten();
-        let Some(at) = here.find(|at| at.slot == slot && at.place == place) else {
+    /// Caches keys for the selector with this text, grant slot and index.
+    fn keep(&mut self, text: &str, slot: usize, index: u16, keys: Keys) {
+        let mut selectors = self.places.get_mut(text).into_iter().flatten();
+        let Some(selector) =
+            selectors.find(|selector| selector.slot == slot && selector.place == index)
+        else {
             return;
         };
-        match (&mut at.keys, keys) {
+        match (&mut selector.keys, keys) {
             (Keys::Column(known), Keys::Column(more)) => known.extend(more),
             (known, keys) => *known = keys,
         }

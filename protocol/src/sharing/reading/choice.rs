@@ -70,13 +70,11 @@ impl Question<'_> {
             let Candidate {
                 grant,
                 scoped,
-                place,
+                place: index,
                 record,
             } = candidate;
-            if purpose
-                .replace(&grant.purpose)
-                .is_some_and(|other| *other != grant.purpose)
-            {
+            let previous_purpose = purpose.replace(&grant.purpose);
+            if previous_purpose.is_some_and(|previous| *previous != grant.purpose) {
                 let peer = self.peer.to_owned();
                 let path = self.path.to_string();
                 let purposes = self.purposes(candidates);
@@ -92,19 +90,20 @@ impl Question<'_> {
                 live = Some(Choice::Live(position));
                 continue;
             }
-            let Some(stored) = tx.get_raw(&Key::cell(scoped, place, record))? else {
+            let Some(stored) = tx.get_raw(&Key::cell(scoped, index, record))? else {
                 continue;
             };
 
             // Versions of different grants are not comparable. A followed value is current, while a
             // value lent once is as old as its grant.
             let follows = grant.mode == Mode::Follow;
-            let received = follows
-                .then(|| HeldCell::read(&stored))
-                .transpose()?
-                .map(|cell| cell.received);
+            let received = if follows {
+                Some(HeldCell::read(&stored)?.received)
+            } else {
+                None
+            };
             let rank = (received, grant.order, grant.not_before, grant.id);
-            if best.as_ref().is_none_or(|(known, _)| *known < rank) {
+            if best.as_ref().is_none_or(|(best_rank, _)| *best_rank < rank) {
                 best = Some((rank, Choice::Stored(position, stored)));
             }
         }
@@ -135,19 +134,20 @@ impl Question<'_> {
         let purposes: BTreeSet<&str> = readable
             .map(|candidate| candidate.grant.purpose.as_str())
             .collect();
-        Vec::from_iter(purposes).join(", ")
+        purposes.into_iter().collect::<Vec<_>>().join(", ")
     }
 
+    /// The most informative reason why none of the candidates may be read.
     fn refusal<'a>(&self, candidates: impl Iterator<Item = Candidate<'a>> + Clone) -> Refusal {
         let peer = self.peer.to_owned();
         let path = self.path.to_string();
-        let counting = candidates
+        let denial = candidates
             .clone()
-            .filter(|candidate| self.counts(candidate));
-        match counting
+            .filter(|candidate| self.counts(candidate))
             .filter_map(|candidate| self.barred(&candidate))
-            .max()
-        {
+            .max();
+
+        match denial {
             Some(Barred::Gift) => Refusal::IsGift {
                 peer,
                 path,
@@ -183,7 +183,7 @@ pub(super) enum Barred {
 /// arrives, whatever its lender's clock showed.
 pub(super) fn why_not(
     grant: &Grant,
-    place: u16,
+    index: u16,
     now: Timestamp,
     head: Option<KnownHead>,
 ) -> Option<Barred> {
@@ -191,7 +191,7 @@ pub(super) fn why_not(
         return Some(Barred::Gift);
     }
 
-    if let Some(at) = grant.lent(place).and_then(|lent| lent.taken_back) {
+    if let Some(at) = grant.lent(index).and_then(|lent| lent.taken_back) {
         return Some(Barred::TakenBack {
             at,
             by_us: grant.given_back && grant.ended_at() == Some(at),
@@ -216,10 +216,10 @@ pub(super) fn why_not(
     if grant.lease_ms.is_some() {
         let end = grant.lease_until(head.map(|head| (head.at, head.until)));
         if end.is_none_or(|end| now > end) {
-            let heard = head.map_or(grant.not_before, |head| head.at);
+            let head_at = head.map_or(grant.not_before, |head| head.at);
             return Some(Barred::LeaseOver {
-                heard,
-                ended: end.unwrap_or(heard),
+                heard: head_at,
+                ended: end.unwrap_or(head_at),
             });
         }
     }

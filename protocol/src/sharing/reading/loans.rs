@@ -1,8 +1,8 @@
-//! Reads whole loans, for a company's screens and systems. The checks are those of a single read.
+//! Reads whole grants, for a company's screens and systems. The checks are those of a single read.
 
 use std::collections::BTreeMap;
 
-use super::{choice::why_not, may_be_listed, open_content, overlap, relationship_now};
+use super::{is_readable, may_be_listed, open_content, overlap, relationship_now};
 use crate::{
     model::{
         id::{Pseudonym, RelationshipId},
@@ -30,7 +30,7 @@ pub(crate) const PREFETCHED: usize = 50;
 pub(crate) struct Budget {
     pub(crate) spent_bytes: usize,
     pub(crate) is_cut: bool,
-    /// Whether the beginning is enough.
+    /// Whether the first few values are enough.
     pub(crate) is_small: bool,
 }
 
@@ -38,6 +38,14 @@ impl Budget {
     /// The most that is read of one person, as it is stored: about 150,000 short values.
     pub(crate) const MAX_BYTES: usize = 16 << 20;
     const SMALL_BYTES: usize = 64 << 10;
+
+    fn limit_bytes(&self) -> usize {
+        if self.is_small {
+            Self::SMALL_BYTES
+        } else {
+            Self::MAX_BYTES
+        }
+    }
 }
 
 /// Fetches the rows of the first [`PREFETCHED`] of these people from a remote store, and has those
@@ -46,28 +54,30 @@ impl Budget {
 /// A person's grants say where the cells are. So the people's own rows are always fetched one round
 /// before their cells.
 pub(crate) fn prefetch(tx: &Tx<'_>, people: &[RelationshipId], usage: &Usage) -> StoreResult<()> {
-    const OF_GRANTS: [Table; 2] = [Table::Cells, Table::FieldKeys];
-    let mut of_people = vec![
+    const GRANT_TABLES: [Table; 2] = [Table::Cells, Table::FieldKeys];
+    let mut person_tables = vec![
         Table::Chosen,
         Table::Relationships,
         Table::TheirLogs,
         Table::Grants,
     ];
     if *usage == Usage::Kept {
-        of_people.push(Table::Uses);
+        person_tables.push(Table::Uses);
     }
 
-    let mut rounds = people.chunks(PREFETCHED);
-    let [now, next, later] = [(); 3].map(|()| rounds.next().unwrap_or_default());
+    let mut batches = people.chunks(PREFETCHED);
+    let current = batches.next().unwrap_or_default();
+    let next = batches.next().unwrap_or_default();
+    let later = batches.next().unwrap_or_default();
     if !tx.is_remote() || *usage == Usage::NoValues {
-        return tx.prefetch(of_people, now.iter().copied());
+        return tx.prefetch(person_tables, current.iter().copied());
     }
 
-    tx.prefetch(of_people.clone(), now.iter().chain(next).copied())?;
-    tx.prefetch(OF_GRANTS, first_grants(tx, now)?)?;
+    tx.prefetch(person_tables.clone(), current.iter().chain(next).copied())?;
+    tx.prefetch(GRANT_TABLES, first_grants(tx, current)?)?;
     if !next.is_empty() {
-        let mut ahead = prefixes(OF_GRANTS, first_grants(tx, next)?);
-        ahead.extend(prefixes(of_people, later.iter().copied()));
+        let mut ahead = prefixes(GRANT_TABLES, first_grants(tx, next)?);
+        ahead.extend(prefixes(person_tables, later.iter().copied()));
         tx.fetch_ahead(ahead);
     }
     Ok(())
@@ -93,29 +103,23 @@ pub(crate) fn readable(
     tx: &Tx<'_>,
     peer: &Relationship,
     purposes: Option<&[Purpose]>,
-    heard: Option<Timestamp>,
+    peer_now: Option<Timestamp>,
 ) -> StoreResult<Vec<(Grant, LoanView, Vec<u16>)>> {
     if !may_be_listed(tx, peer)? {
         return Ok(Vec::new());
     }
 
     let head = log::theirs(tx, peer)?.head;
-    let now = relationship_now(tx.wall(), head, heard);
-    let mut loans = Vec::new();
+    let now = relationship_now(tx.wall(), head, peer_now);
+    let mut views = Vec::new();
     for grant in Grant::open_with(tx, peer.id)? {
-        let places = grant.live_selectors();
-        let is_wanted = grant.direction == Direction::Held
-            && purposes.is_none_or(|some| some.contains(&grant.purpose));
-        if !is_wanted
-            || places
-                .first()
-                .is_none_or(|place| why_not(&grant, *place, now, head).is_some())
-        {
+        let has_purpose = purposes.is_none_or(|purposes| purposes.contains(&grant.purpose));
+        if !has_purpose || !is_readable(&grant, now, head) {
             continue;
         }
 
         let readable_until = grant.readable_until(head.map(|head| (head.at, head.until)));
-        let loan = LoanView {
+        let view = LoanView {
             grant: grant.shown.long(),
             purpose: grant.purpose.clone(),
             mode: grant.mode,
@@ -124,17 +128,18 @@ pub(crate) fn readable(
             readable_until: readable_until
                 .or(grant.not_after)
                 .filter(|until| *until != Timestamp::NEVER),
-            selectors: grant.selectors_at(&places),
+            selectors: grant.selectors_at(&grant.live_selectors()),
             records: Vec::new(),
         };
-        loans.push((grant, loan));
+        views.push((grant, view));
     }
 
-    let current = overlap::current(&Vec::from_iter(loans.iter().map(|(grant, _)| grant)));
-    Ok(loans
+    let grants: Vec<_> = views.iter().map(|(grant, _)| grant).collect();
+    let current = overlap::current(&grants);
+    Ok(views
         .into_iter()
         .zip(current)
-        .map(|((grant, loan), places)| (grant, loan, places))
+        .map(|((grant, view), indexes)| (grant, view, indexes))
         .collect())
 }
 
@@ -149,12 +154,14 @@ pub(crate) fn withheld(
         grant.direction == Direction::Held && grant.not_after.is_none_or(|end| tx.wall() < end)
     });
 
-    // A system that kept such a loan's copy would confirm the removal of a value that it still has.
+    // A system that retained such a grant's copy would confirm the removal of a value that it still
+    // has.
     let outdated = systems::with_removals(tx, peer.id)?;
     grants.retain(|grant| {
-        purposes.is_none_or(|some| some.contains(&grant.purpose)) && !outdated.contains(&grant.id)
+        purposes.is_none_or(|purposes| purposes.contains(&grant.purpose))
+            && !outdated.contains(&grant.id)
     });
-    let loans = grants.iter().map(|grant| LoanView {
+    let views = grants.iter().map(|grant| LoanView {
         grant: grant.shown.long(),
         purpose: grant.purpose.clone(),
         mode: grant.mode,
@@ -164,77 +171,71 @@ pub(crate) fn withheld(
         selectors: grant.selectors_at(&grant.live_selectors()),
         records: Vec::new(),
     });
-    Ok(loans.collect())
+    Ok(views.collect())
 }
 
-/// Narrows what [`readable`] returned to what may be handed to the recipient of this name.
+/// Narrows what [`readable`] returned to what may be passed to the recipient of this name.
 pub(crate) fn for_recipient(
     tx: &Tx<'_>,
-    loans: Vec<(Grant, LoanView, Vec<u16>)>,
+    views: Vec<(Grant, LoanView, Vec<u16>)>,
     name: &str,
 ) -> StoreResult<Vec<(Grant, LoanView, Vec<u16>)>> {
     let mut naming = Vec::new();
-    for (grant, loan, _) in loans {
-        let Some(named) = grant.recipient(name).cloned() else {
+    for (grant, view, _) in views {
+        let Some(recipient) = grant.recipient(name).cloned() else {
             continue;
         };
         // The name may stand for somebody else by now, whom the lender never accepted.
-        if recipients::ours(tx, grant.purpose.as_str())?
+        let listed = recipients::ours(tx, grant.purpose.as_str())?;
+        if listed
             .iter()
-            .all(|now| now.name != name || now.site == named.site)
+            .all(|current| current.name != name || current.site == recipient.site)
         {
-            naming.push((grant, loan, named));
+            naming.push((grant, view, recipient));
         }
     }
 
-    // A later loan that does not name the recipient hides nothing from it.
-    let current = overlap::current(&Vec::from_iter(naming.iter().map(|(grant, ..)| grant)));
+    // A later grant that does not name the recipient hides nothing from it.
+    let grants: Vec<_> = naming.iter().map(|(grant, ..)| grant).collect();
+    let current = overlap::current(&grants);
     let mut narrowed = Vec::new();
-    for ((grant, loan, named), mut places) in naming.into_iter().zip(current) {
-        places.retain(|place| named.selectors.contains(grant.selector(*place)));
-        let loan = LoanView {
-            selectors: grant.selectors_at(&places),
-            ..loan
+    for ((grant, view, recipient), mut indexes) in naming.into_iter().zip(current) {
+        indexes.retain(|index| recipient.selectors.contains(grant.selector(*index)));
+        let view = LoanView {
+            selectors: grant.selectors_at(&indexes),
+            ..view
         };
-        narrowed.push((grant, loan, places));
+        narrowed.push((grant, view, indexes));
     }
     Ok(narrowed)
 }
 
-/// Adds the copies to a loan that [`readable`] returned. Returns the selectors that had any.
+/// Adds the stored values to a view that [`readable`] returned. Returns the indexes of the
+/// selectors that had any.
 pub(crate) fn fill(
     tx: &Tx<'_>,
     peer: &Relationship,
     (grant, current): (&Grant, Vec<u16>),
-    loan: &mut LoanView,
+    view: &mut LoanView,
     budget: &mut Budget,
 ) -> StoreResult<Vec<u16>> {
     if grant.mode == Mode::Reference {
-        loan.records.clear();
+        view.records.clear();
         return Ok(Vec::new());
     }
 
     let mut records = BTreeMap::<RecordPath, Vec<_>>::new();
-    let mut places = Vec::new();
-    let scoped = grant.scoped();
-    for place in current {
-        let selector = grant.selector(place);
+    let mut indexes = Vec::new();
+    for index in current {
+        let selector = grant.selector(index);
         let mut after = None;
         while !budget.is_cut {
-            let cells = match selector {
-                Selector::Field(_) => {
-                    let key = Key::cell(scoped, place, None);
-                    Vec::from_iter(tx.get_raw(&key)?.map(|stored| (key, stored)))
-                }
-                Selector::Column { .. } => {
-                    tx.scan_raw(&Key::cells_of(scoped, place), after.as_ref(), CELLS_AT_ONCE)?
-                }
-            };
+            let cells = next_cells(tx, grant, index, after.as_ref())?;
 
             for (key, stored) in &cells {
                 let (record, pseudonym) = record_of(selector, key);
                 let content =
-                    open_content(tx, peer, grant, place, pseudonym, &HeldCell::read(stored)?)?;
+                    open_content(tx, peer, grant, index, pseudonym, &HeldCell::read(stored)?)?;
                 records
                     .entry(record)
                     .or_default()
@@ -243,15 +244,10 @@ pub(crate) fn fill(
             }
 
             if !cells.is_empty() && after.is_none() {
-                places.push(place);
+                indexes.push(index);
             }
 
-            budget.is_cut = budget.spent_bytes
-                > if budget.is_small {
-                    Budget::SMALL_BYTES
-                } else {
-                    Budget::MAX_BYTES
-                };
+            budget.is_cut = budget.spent_bytes > budget.limit_bytes();
             if cells.len() < CELLS_AT_ONCE {
                 break;
             }
@@ -259,8 +255,30 @@ pub(crate) fn fill(
         }
     }
 
-    loan.records = records.into_iter().collect();
-    Ok(places)
+    view.records = records.into_iter().collect();
+    Ok(indexes)
+}
+
+/// Loads the next stored cells of a selector, each with its key.
+fn next_cells(
+    tx: &Tx<'_>,
+    grant: &Grant,
+    index: u16,
+    after: Option<&Key>,
+) -> StoreResult<Vec<(Key, Vec<u8>)>> {
+    match grant.selector(index) {
+        Selector::Field(_) => {
+            let key = Key::cell(grant.scoped(), index, None);
+            Ok(tx
+                .get_raw(&key)?
+                .map(|stored| (key, stored))
+                .into_iter()
+                .collect())
+        }
+        Selector::Column { .. } => {
+            tx.scan_raw(&Key::cells_of(grant.scoped(), index), after, CELLS_AT_ONCE)
+        }
+    }
 }
 
 /// The record that a cell belongs to. A column's records are known by their pseudonyms alone.
@@ -268,7 +286,7 @@ fn record_of(selector: &Selector, cell: &Key) -> (RecordPath, Option<Pseudonym>)
     match selector {
         Selector::Field(path) => (path.record.clone(), None),
         Selector::Column { kind, .. } => {
-            let pseudonym = Pseudonym::from_bytes(cell.sixteen(18));
+            let pseudonym = cell.cell_pseudonym();
             let id = RecordId::parse(&pseudonym.long()).expect("a pseudonym is a plain id");
             (
                 RecordPath {

@@ -1,7 +1,7 @@
-//! Chooses the one loan from which a value is shown, where several loans for one purpose have it.
+//! Chooses the one grant from which a value is shown, where several grants for one purpose have it.
 //!
-//! The street of an old loan and the city of a new one are nobody's address. So an address comes
-//! from the loans that follow changes, which are all current, and otherwise whole from the latest
+//! The street of an old grant and the city of a new one are nobody's address. So an address comes
+//! from the grants that follow changes, which are all current, and otherwise whole from the latest
 //! in the lender's log.
 
 use std::collections::BTreeMap;
@@ -32,10 +32,10 @@ const ADDRESS: [&str; 7] = [
     "country",
 ];
 
-/// What has to come from one loan: a kind, a record or all, and a field or the whole address.
+/// What has to come from one grant: a kind, a record or all, and a field or the whole address.
 type Whole<'a> = (&'a str, Option<&'a RecordId>, Option<&'a str>);
 
-/// A loan's position in its lender's log, and its start for those that an older program stored
+/// A grant's position in its lender's log, and its start for those that an older release stored
 /// without one.
 type Rank = (u64, Timestamp);
 
@@ -47,25 +47,25 @@ pub(crate) fn is_address_part(path: &FieldPath) -> bool {
     is_of_address(path.record.kind.as_str(), path.field.as_str())
 }
 
-/// The fields among these that make an address together with a field of another loan, each with its
-/// own loan.
+/// The fields among these that make an address together with a field of another grant, each with
+/// its own grant.
 pub(crate) fn from_several_loans<'p>(
     read: &[(&'p FieldPath, GrantId)],
 ) -> Vec<(&'p FieldPath, GrantId)> {
     let is_part = |(path, _): &(&FieldPath, GrantId)| is_address_part(path);
     let parts = read.iter().copied().filter(is_part);
-    let is_joined = |(path, grant): &(&FieldPath, GrantId)| {
+    let is_mixed = |(path, grant): &(&FieldPath, GrantId)| {
         parts
             .clone()
-            .any(|(other, its_grant)| other.record == path.record && its_grant != *grant)
+            .any(|(other, other_grant)| other.record == path.record && other_grant != *grant)
     };
-    parts.clone().filter(is_joined).collect()
+    parts.clone().filter(is_mixed).collect()
 }
 
 /// Checks that fields which are read together don't make an address that was never the lender's.
 ///
 /// # Errors
-/// [`Refusal::MixedAddress`] if a part that was lent once stands beside a part of another loan.
+/// [`Refusal::MixedAddress`] if a part that was lent once stands beside a part of another grant.
 pub(crate) fn require_whole(
     tx: &Tx<'_>,
     lender: &Relationship,
@@ -95,56 +95,65 @@ fn whole_of(selector: &Selector) -> Whole<'_> {
     (kind, record, (!is_address).then_some(field))
 }
 
-/// For each of these readable loans, the selectors whose values count. A loan without a copy keeps
-/// all of its own.
-pub(super) fn current(loans: &[&Grant]) -> Vec<Vec<u16>> {
-    let mut places = vec![Vec::new(); loans.len()];
-    let mut once = BTreeMap::<_, (Rank, usize, Vec<u16>)>::new();
-    let mut following = BTreeMap::<_, BTreeMap<&str, (Rank, usize, u16)>>::new();
-    for (index, loan) in loans.iter().enumerate() {
-        if loan.mode == Mode::Reference || loans.len() == 1 {
-            places[index] = loan.live_selectors();
+/// For each of these readable grants, the indexes of the selectors whose values count. A grant
+/// without a copy retains all of its own.
+pub(super) fn current(grants: &[&Grant]) -> Vec<Vec<u16>> {
+    let mut current = vec![Vec::new(); grants.len()];
+    // By purpose and group: the latest `once` grant, with its selectors of that group.
+    let mut latest_once = BTreeMap::<_, (Rank, usize, Vec<u16>)>::new();
+    // By purpose, group and field: the latest following grant, with its selector.
+    let mut latest_following = BTreeMap::<_, BTreeMap<&str, (Rank, usize, u16)>>::new();
+
+    for (position, grant) in grants.iter().enumerate() {
+        if grant.mode == Mode::Reference || grants.len() == 1 {
+            current[position] = grant.live_selectors();
             continue;
         }
 
-        let mut wholes = BTreeMap::<Whole<'_>, Vec<u16>>::new();
-        for place in loan.live_selectors() {
-            wholes
-                .entry(whole_of(loan.selector(place)))
-                .or_default()
-                .push(place);
-        }
-
-        for (whole, parts) in wholes {
-            let key = (loan.purpose.as_str(), whole);
-            let rank = (loan.order, loan.not_before);
-            if loan.mode != Mode::Follow {
-                let known = once.entry(key).or_default();
-                *known = (rank, index, parts).max(std::mem::take(known));
+        let rank = (grant.order, grant.not_before);
+        for (group, indexes) in group_selectors(grant) {
+            let key = (grant.purpose.as_str(), group);
+            if grant.mode != Mode::Follow {
+                let latest = latest_once.entry(key).or_default();
+                *latest = (rank, position, indexes).max(std::mem::take(latest));
                 continue;
             }
 
-            let fields = following.entry(key).or_default();
-            for place in parts {
-                let known = fields
-                    .entry(loan.selector(place).field().as_str())
-                    .or_default();
-                *known = (rank, index, place).max(*known);
+            let fields = latest_following.entry(key).or_default();
+            for index in indexes {
+                let field = grant.selector(index).field().as_str();
+                let latest = fields.entry(field).or_default();
+                *latest = (rank, position, index).max(*latest);
             }
         }
     }
 
-    for (_, (_, index, parts)) in once
-        .into_iter()
-        .filter(|(key, _)| !following.contains_key(key))
+    for (key, (_, position, indexes)) in latest_once {
+        if !latest_following.contains_key(&key) {
+            current[position].extend(indexes);
+        }
+    }
+    for (_, position, index) in latest_following
+        .into_values()
+        .flat_map(BTreeMap::into_values)
     {
-        places[index].extend(parts);
+        current[position].push(index);
     }
 
-    for (_, index, place) in following.into_values().flat_map(BTreeMap::into_values) {
-        places[index].push(place);
+    for indexes in &mut current {
+        indexes.sort_unstable();
     }
+    current
+}
 
-    places.iter_mut().for_each(|places| places.sort_unstable());
-    places
+/// The indexes of a grant's live selectors, by their group.
+fn group_selectors(grant: &Grant) -> BTreeMap<Whole<'_>, Vec<u16>> {
+    let mut groups = BTreeMap::<_, Vec<_>>::new();
+    for index in grant.live_selectors() {
+        groups
+            .entry(whole_of(grant.selector(index)))
+            .or_default()
+            .push(index);
+    }
+    groups
 }

@@ -17,17 +17,18 @@ use crate::{
     },
 };
 
-/// A row whose key says it all.
+/// A row whose key holds all the information.
 #[derive(Debug, Serialize, Deserialize)]
 struct Mark;
 
 impl Coded for Mark {}
 
-/// The row that says that the index is complete.
+/// The key of the row that marks the index as complete.
 fn complete() -> Key {
     Key::meta("awaited-terms")
 }
 
+/// The key of a proposal in the index.
 pub(super) fn key(proposal: &Proposal) -> Key {
     Key::table(Table::AwaitedTerms)
         .and(proposal.relationship.as_bytes())
@@ -42,11 +43,10 @@ pub(super) fn has(state: State) -> bool {
 /// Brings the index up to date with a proposal that was just saved.
 pub(super) fn note(tx: &mut Tx<'_>, proposal: &Proposal) -> StoreResult<()> {
     if !tx.has(&complete())? {
-        for earlier in Proposal::all(tx)?
-            .iter()
-            .filter(|one| has(one.body.state()))
-        {
-            tx.put(&key(earlier), &Mark);
+        for earlier in Proposal::all(tx)? {
+            if has(earlier.body.state()) {
+                tx.put(&key(&earlier), &Mark);
+            }
         }
         tx.put(&complete(), &Mark);
     }
@@ -59,19 +59,18 @@ pub(super) fn note(tx: &mut Tx<'_>, proposal: &Proposal) -> StoreResult<()> {
     Ok(())
 }
 
-/// At least all proposals that are neither accepted nor declined.
+/// Loads the proposals that are neither accepted nor declined. Without a complete index it loads
+/// all.
 pub(super) fn candidates(tx: &Tx<'_>) -> StoreResult<Vec<Proposal>> {
     if !tx.has(&complete())? {
         return Proposal::all(tx);
     }
 
-    let mut all = Vec::new();
+    let mut proposals = Vec::new();
     for key in tx.keys(&Key::table(Table::AwaitedTerms))? {
-        all.extend(Proposal::find(
-            tx,
-            key.sixteen(0).into(),
-            key.sixteen(16).into(),
-        )?);
+        let peer = key.first_id().into();
+        let id = key.second_id().into();
+        proposals.extend(Proposal::find(tx, peer, id)?);
     }
-    Ok(all)
+    Ok(proposals)
 }

@@ -1,4 +1,4 @@
-//! Chooses the terms of a new loan.
+//! Chooses the terms of a new grant.
 //!
 //! Nothing is lent under weaker terms than the person chose, unless they agree.
 
@@ -29,17 +29,18 @@ use crate::{
     },
 };
 
-/// The terms of a loan that is about to be made.
+/// The terms of a grant that is about to be made.
 #[derive(Clone, Debug)]
 pub struct Choice {
     /// The person's own terms for it.
     pub mine: sets::Set,
     /// The terms that came with the ask.
     pub theirs: Option<Vec<Clause>>,
+    /// Whether they can be used yet.
     pub standing: Standing,
 }
 
-/// How far the chosen terms are from being usable for the loan.
+/// How far the chosen terms are from being usable for the grant.
 #[derive(Clone, Debug)]
 pub enum Standing {
     /// The built-in agreement applies, and it needs no signature.
@@ -47,13 +48,18 @@ pub enum Standing {
     /// They were proposed, and may already be signed.
     Proposed(Box<Proposal>),
     /// They have yet to be proposed. The company may have announced that it accepts them.
-    Unsent { is_announced: bool },
+    Unsent {
+        /// Whether the company has announced that it accepts them.
+        is_announced: bool,
+    },
     /// The ask brings other terms, and the person has not answered them.
     Differs,
     /// The peer is not a company, or its program is too old to sign terms.
     CannotSign,
 }
 
+/// Determines the person's terms for a grant, and how far they are agreed. `named` is a set or an
+/// agreement, and `None` selects the default.
 pub(super) fn choose(
     tx: &Tx<'_>,
     peer: &Relationship,
@@ -61,7 +67,7 @@ pub(super) fn choose(
     ask: Option<&Ask>,
     named: Option<&str>,
 ) -> StepResult<Choice> {
-    let theirs = ask
+    let asked = ask
         .and_then(|ask| ask.terms.clone())
         .map(|text| text.clauses);
     if named.is_some_and(|name| name != BUILT_IN) {
@@ -69,79 +75,116 @@ pub(super) fn choose(
     } else if about::is_companys(tx)? || Agent::is(tx, peer)? {
         return Ok(Choice {
             mine: sets::named(tx, BUILT_IN)?,
-            theirs,
+            theirs: asked,
             standing: Standing::BuiltIn,
         });
     }
 
-    let mut all = Proposal::with(tx, peer.id)?;
-    all.retain(|one| !one.has_lapsed(tx.wall()));
-    all.sort_by_key(|one| (one.agreement.is_none(), Reverse(one.body.steps[0].at)));
-    let newest = |wanted: &dyn Fn(&Proposal) -> bool| all.iter().find(|one| wanted(one));
-    let signs = |one: &Proposal, text: &[Clause]| {
-        one.agreement.is_some() && are_same(&one.body.text().clauses, text)
-    };
-    let set_of = |one: &Proposal| {
-        let name = AgreementId::of(&one.agreement?).to_string();
-        Some(sets::Set {
-            name,
-            clauses: one.body.text().clauses.clone(),
-        })
-    };
+    // Signed agreements come first, and the newest first among equals.
+    let mut proposals = Proposal::with(tx, peer.id)?;
+    proposals.retain(|proposal| !proposal.has_lapsed(tx.wall()));
+    proposals.sort_by_key(|proposal| {
+        (
+            proposal.agreement.is_none(),
+            Reverse(proposal.body.steps[0].at),
+        )
+    });
 
-    let mut mine = match named {
-        Some(id) if id.starts_with(AgreementId::PREFIX) => {
-            set_of(&Proposal::by_agreement(all.clone(), id)?).expect("it is signed")
-        }
-        Some(name) => sets::named(tx, name)?,
-        None => sets::default_for(tx, purpose)?,
-    };
-    if named.is_none() && mine.name == BUILT_IN {
-        // What the person conceded for one ask does not spread to other loans.
-        mine = newest(&|one| one.body.ask.is_none())
-            .and_then(set_of)
-            .unwrap_or(mine);
-    }
-
-    let differing = theirs
+    let preferred = preferred_terms(tx, &proposals, purpose, named)?;
+    let differing = asked
         .as_ref()
-        .filter(|theirs| named.is_none() && !are_same(theirs, &mine.clauses));
+        .filter(|asked| named.is_none() && !are_same(asked, &preferred.clauses));
     let found = match differing {
-        Some(theirs) => newest(&|one| one.body.ask == ask.map(|ask| ask.id))
-            .or(newest(&|one| signs(one, theirs))),
-        None if mine.name == BUILT_IN => newest(&|one| signs(one, &mine.clauses)),
-        // An accepted counter-offer can replace a default, but not terms that the person named.
-        None => newest(&|one| {
-            signs(one, &mine.clauses)
-                || (named.is_none() || one.agreement.is_none())
-                    && are_same(&one.body.first.clauses, &mine.clauses)
+        Some(asked) => {
+            let ask_id = ask.map(|ask| ask.id);
+            let answer = proposals
+                .iter()
+                .find(|proposal| proposal.body.ask == ask_id);
+            answer.or(proposals
+                .iter()
+                .find(|proposal| proposal.is_agreement_on(asked)))
+        }
+        None if preferred.name == BUILT_IN => proposals
+            .iter()
+            .find(|proposal| proposal.is_agreement_on(&preferred.clauses)),
+        None => proposals.iter().find(|proposal| {
+            // An accepted counter-offer can replace a default, but not terms that the person named.
+            let may_differ = named.is_none() || proposal.agreement.is_none();
+            proposal.is_agreement_on(&preferred.clauses)
+                || (may_differ && are_same(&proposal.body.first.clauses, &preferred.clauses))
         }),
     };
 
     let can_sign = peer.their_profile.kind == NodeKind::Vendor
         && peer_reads(tx, peer.id, (Negotiation::KIND, 1), &Extras::default())?;
     let standing = match found {
-        Some(one) => Standing::Proposed(Box::new(one.clone())),
-        None if differing.is_none() && mine.name == BUILT_IN => Standing::BuiltIn,
+        Some(proposal) => Standing::Proposed(Box::new(proposal.clone())),
+        None if differing.is_none() && preferred.name == BUILT_IN => Standing::BuiltIn,
         // A company must not get round the person's terms by calling itself a person or an
         // assistant.
         None if !can_sign => Standing::CannotSign,
         None if differing.is_some() => Standing::Differs,
         None => {
-            let is_listed =
-                sets::code_of(&mine.clauses).is_some_and(|code| peer.their_terms.0.contains(&code));
+            let is_listed = sets::code_of(&preferred.clauses)
+                .is_some_and(|code| peer.their_terms.0.contains(&code));
+            let is_asked = asked
+                .as_ref()
+                .is_some_and(|asked| are_same(asked, &preferred.clauses));
             Standing::Unsent {
-                is_announced: is_listed
-                    || theirs.as_ref().is_some_and(|t| are_same(t, &mine.clauses)),
+                is_announced: is_listed || is_asked,
             }
         }
     };
 
     Ok(Choice {
-        mine,
-        theirs,
+        mine: preferred,
+        theirs: asked,
         standing,
     })
+}
+
+/// The terms that the person named, or else their default. An agreement that they proposed unasked
+/// replaces the built-in default.
+fn preferred_terms(
+    tx: &Tx<'_>,
+    proposals: &[Proposal],
+    purpose: &Purpose,
+    named: Option<&str>,
+) -> StepResult<sets::Set> {
+    match named {
+        Some(id) if id.starts_with(AgreementId::PREFIX) => {
+            let agreed = Proposal::by_agreement(proposals.to_vec(), id)?;
+            Ok(agreed.agreed_set().expect("it is signed"))
+        }
+        Some(name) => sets::named(tx, name),
+        None => {
+            let default = sets::default_for(tx, purpose)?;
+            if default.name != BUILT_IN {
+                return Ok(default);
+            }
+
+            // What the person conceded for one ask does not spread to other grants.
+            let unasked = proposals
+                .iter()
+                .find(|proposal| proposal.body.ask.is_none());
+            Ok(unasked.and_then(Proposal::agreed_set).unwrap_or(default))
+        }
+    }
+}
+
+impl Proposal {
+    /// Whether both sides have signed exactly these clauses.
+    fn is_agreement_on(&self, clauses: &[Clause]) -> bool {
+        self.agreement.is_some() && are_same(&self.body.text().clauses, clauses)
+    }
+
+    /// The signed clauses as a set that is named after the agreement. `None` until it is accepted.
+    fn agreed_set(&self) -> Option<sets::Set> {
+        Some(sets::Set {
+            name: AgreementId::of(&self.agreement?).to_string(),
+            clauses: self.body.text().clauses.clone(),
+        })
+    }
 }
 
 /// The agreement that a new grant names: that of the named terms, or else of the person's default.
@@ -152,24 +195,25 @@ pub(crate) fn agreement_for(
     ask: Option<AskId>,
     named: Option<&str>,
 ) -> StepResult<Hash> {
-    let ask = ask
-        .map(|ask| Ask::find(tx, peer.id, ask))
-        .transpose()?
-        .flatten();
+    let ask = match ask {
+        Some(id) => Ask::find(tx, peer.id, id)?,
+        None => None,
+    };
     let choice = choose(tx, peer, purpose, ask.as_ref(), named)?;
+
     let peer = peer.petname.clone();
-    Err(StepError::Refused(match choice.standing {
+    let refusal = match choice.standing {
         Standing::BuiltIn => return Ok(agreement::built_in()),
-        Standing::Proposed(one) => match (one.agreement, one.body.state()) {
+        Standing::Proposed(proposal) => match (proposal.agreement, proposal.body.state()) {
             (Some(hash), _) => return Ok(hash),
             (_, State::Declined) => Refusal::TermsDeclined { peer },
             (_, State::Countered) => Refusal::TermsDiffer {
                 peer,
-                id: one.shown.to_string(),
+                id: proposal.shown.to_string(),
             },
             _ => Refusal::TermsAwaited {
                 peer,
-                id: one.shown.to_string(),
+                id: proposal.shown.to_string(),
             },
         },
         Standing::Unsent { .. } => Refusal::TermsNotSigned {
@@ -181,19 +225,28 @@ pub(crate) fn agreement_for(
             id: ask.map(|ask| ask.shown.to_string()).unwrap_or_default(),
         },
         Standing::CannotSign => Refusal::TermsCannotBeSigned { peer },
-    }))
+    };
+    Err(StepError::Refused(refusal))
 }
 
-/// A loan that is about to be made.
+/// A grant that is about to be made.
 #[derive(Clone, Debug)]
 pub enum Loan {
+    /// It answers the ask with this id prefix.
     Asked(String),
-    Unasked { peer: String, purpose: Purpose },
+    /// The person lends without being asked.
+    Unasked {
+        /// The holder's petname.
+        peer: String,
+        /// What the grant is for.
+        purpose: Purpose,
+    },
 }
 
-/// Determines which terms a loan would use.
+/// Determines which terms a grant would use.
 #[derive(Debug)]
 pub struct Choose {
+    /// The grant that is about to be made.
     pub loan: Loan,
     /// The name of a set or the id of an agreement. `None` selects the person's default.
     pub named: Option<String>,
@@ -212,14 +265,12 @@ impl Task for Choose {
                 } else {
                     Ask::named(tx, &id)?
                 };
-                (
-                    Relationship::load(tx, ask.relationship)?,
-                    ask.purpose.clone(),
-                    Some(ask),
-                )
+                let peer = Relationship::load(tx, ask.relationship)?;
+                (peer, ask.purpose.clone(), Some(ask))
             }
             Loan::Unasked { peer, purpose } => (Relationship::named(tx, &peer)?, purpose, None),
         };
+
         let mut choice = choose(tx, &peer, &purpose, ask.as_ref(), self.named.as_deref())?;
         if self.propose && matches!(choice.standing, Standing::Unsent { .. }) {
             let ask = ask.filter(|ask| ask.terms.is_some()).map(|ask| ask.id);

@@ -25,41 +25,55 @@ const TIME_MAX: Timestamp = Timestamp::from_millis(253_370_764_800_000);
 /// ones.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Negotiation {
+    /// The text that the person proposed.
     pub first: Text,
+    /// The company's counter-offer, if it made one.
     pub counter: Option<Text>,
     /// The ask whose terms this answers. Those terms count as the company's one counter-offer.
     pub ask: Option<AskId>,
-    /// No loan begins under the agreement after this time.
+    /// No grant begins under the agreement after this time.
     pub until: Option<Timestamp>,
+    /// The signed steps, from one to four.
     pub steps: Vec<Step>,
 }
 
 /// One signed step.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Step {
+    /// What it does.
     pub verb: Verb,
     /// The time on its signer's clock.
     pub at: Timestamp,
+    /// The signature of its statement, 64 bytes.
     #[serde(with = "serde_bytes")]
     pub signature: Vec<u8>,
+    /// A company's additional signature by its domain key.
     pub domain: Option<DomainSignature>,
 }
 
 /// What a step does with its text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Verb {
+    /// Proposes the first text.
     Proffer,
+    /// Offers another text instead.
     Counter,
+    /// Accepts the open text.
     Accept,
+    /// Declines the open text.
     Decline,
 }
 
 /// The state of a negotiation. After a declined counter-offer the first text is proposed again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum State {
+    /// The first text waits for the company's answer.
     Proposed,
+    /// A counter-offer waits for the person's answer.
     Countered,
+    /// Both sides have signed a text.
     Accepted,
+    /// It has ended without an agreement.
     Declined,
 }
 
@@ -67,8 +81,11 @@ pub enum State {
 /// own file lists that key.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DomainSignature {
+    /// The company's domain name.
     pub domain: String,
+    /// The domain's public key.
     pub key: [u8; 32],
+    /// The signature of [`Self::statement`].
     #[serde(with = "serde_bytes")]
     pub signature: Vec<u8>,
 }
@@ -94,15 +111,20 @@ impl DomainSignature {
 /// One of the two signers.
 #[derive(Clone, Copy, Debug)]
 pub struct Party {
+    /// Its role in the pairing.
     pub role: Role,
+    /// Its public signing key in this relationship.
     pub key: [u8; 32],
 }
 
 /// The two signers and their relationship's tag.
 #[derive(Clone, Copy, Debug)]
 pub struct Parties {
+    /// The relationship's tag.
     pub tag: Hash,
+    /// The side that proposes.
     pub person: Party,
+    /// The side that answers.
     pub company: Party,
 }
 
@@ -147,6 +169,7 @@ pub fn text_hash(text: &Text) -> Hash {
     sha256(&[b"allod/terms-text/1", &text_bytes(text)])
 }
 
+/// Whether `signature` is that of `key` over `bytes`, under this domain separator.
 pub(super) fn is_signed(
     key: [u8; 32],
     domain: &'static str,
@@ -169,11 +192,8 @@ impl Negotiation {
 
     fn verbs_in(&self, round: usize) -> &'static [Verb] {
         use Verb::{Accept, Counter, Decline, Proffer};
-        match self.steps[..round]
-            .iter()
-            .map(|step| step.verb)
-            .collect::<Vec<_>>()[..]
-        {
+        let earlier: Vec<_> = self.steps[..round].iter().map(|step| step.verb).collect();
+        match earlier[..] {
             [] => &[Proffer],
             [Proffer] if self.ask.is_none() => &[Accept, Decline, Counter],
             [Proffer] | [Proffer, Counter] | [Proffer, Counter, Decline] => &[Accept, Decline],
@@ -198,6 +218,7 @@ impl Negotiation {
         }
     }
 
+    /// The text that the step of this round is about.
     fn text_in(&self, round: usize) -> &Text {
         match (round, &self.counter) {
             (1 | 2, Some(counter)) => counter,
@@ -207,10 +228,10 @@ impl Negotiation {
 
     /// The round in which the text that is now open or accepted was offered.
     fn offered_in(&self) -> usize {
-        usize::from(matches!(
-            (self.state(), self.steps.len()),
-            (State::Countered, _) | (State::Accepted, 3)
-        ))
+        match (self.state(), self.steps.len()) {
+            (State::Countered, _) | (State::Accepted, 3) => 1,
+            _ => 0,
+        }
     }
 
     /// The text that is now open or accepted.
@@ -222,31 +243,30 @@ impl Negotiation {
     /// The bytes that each step signs, in order.
     #[must_use]
     pub fn statements(&self, parties: &Parties) -> Vec<Vec<u8>> {
-        let mut before = [0; 32];
-        let statement = |(step, round): (&Step, u8)| {
+        let until_ms = self.until.map_or(u64::MAX, Timestamp::as_millis);
+        let ask: &[u8] = match &self.ask {
+            Some(ask) => ask.as_bytes(),
+            None => &[],
+        };
+
+        let mut statements = Vec::new();
+        let mut previous_hash = [0; 32];
+        for (step, round) in self.steps.iter().zip(0u8..) {
+            let role = parties.signer(round.into()).role;
             let parts: [&[u8]; 7] = [
                 &parties.tag,
-                &[
-                    parties.signer(round.into()).role.byte(),
-                    round,
-                    step.verb as u8,
-                ],
+                &[role.byte(), round, step.verb as u8],
                 &text_hash(self.text_in(round.into())),
-                &before,
-                &self
-                    .until
-                    .map_or(u64::MAX, Timestamp::as_millis)
-                    .to_le_bytes(),
+                &previous_hash,
+                &until_ms.to_le_bytes(),
                 &step.at.as_millis().to_le_bytes(),
-                &self
-                    .ask
-                    .map_or_else(Vec::new, |ask| ask.as_bytes().to_vec()),
+                ask,
             ];
             let statement = parts.concat();
-            before = sha256(&[&statement]);
-            statement
-        };
-        self.steps.iter().zip(0..).map(statement).collect()
+            previous_hash = sha256(&[&statement]);
+            statements.push(statement);
+        }
+        statements
     }
 
     /// Adds a step, and returns the statement that it signs.
@@ -273,28 +293,39 @@ impl Negotiation {
     /// was.
     #[must_use]
     pub fn verifies(&self, parties: &Parties) -> bool {
-        let holds = |(round, (step, statement)): (usize, (&Step, Vec<u8>))| {
-            let vouches = |by: &DomainSignature| {
-                let vouched = DomainSignature::statement(&by.domain, parties, &statement);
-                round % 2 == 1
-                    && is_signed(by.key, DomainSignature::SIGNED_AS, &vouched, &by.signature)
-            };
-            self.verbs_in(round).contains(&step.verb)
-                && is_signed(
-                    parties.signer(round).key,
-                    SIGNED_AS,
-                    &statement,
-                    &step.signature,
-                )
-                && step.domain.as_ref().is_none_or(vouches)
+        let has_counter_step = self.steps.iter().any(|step| step.verb == Verb::Counter);
+        if self.counter.is_some() != has_counter_step {
+            return false;
+        }
+
+        let statements = self.statements(parties);
+        statements
+            .iter()
+            .enumerate()
+            .all(|(round, statement)| self.is_step_valid(parties, round, statement))
+    }
+
+    fn is_step_valid(&self, parties: &Parties, round: usize, statement: &[u8]) -> bool {
+        let step = &self.steps[round];
+        let signer = parties.signer(round);
+        if !self.verbs_in(round).contains(&step.verb)
+            || !is_signed(signer.key, SIGNED_AS, statement, &step.signature)
+        {
+            return false;
+        }
+
+        let Some(domain) = &step.domain else {
+            return true;
         };
-        self.counter.is_some() == self.steps.iter().any(|step| step.verb == Verb::Counter)
-            && self
-                .steps
-                .iter()
-                .zip(self.statements(parties))
-                .enumerate()
-                .all(holds)
+        let is_companys_step = round % 2 == 1;
+        let vouched = DomainSignature::statement(&domain.domain, parties, statement);
+        is_companys_step
+            && is_signed(
+                domain.key,
+                DomainSignature::SIGNED_AS,
+                &vouched,
+                &domain.signature,
+            )
     }
 
     /// The agreement's hash, once a text is accepted.
@@ -321,28 +352,34 @@ impl Negotiation {
 
 impl WithinLimits for Negotiation {
     fn is_within_limits(&self) -> bool {
-        let is_step = |step: &Step| {
-            let is_domain = |DomainSignature {
-                                 domain,
-                                 key,
-                                 signature,
-                             }| {
-                DomainProof {
-                    domain,
-                    key,
-                    until: step.at,
-                    signature,
-                }
-                .is_within_limits()
-            };
-            step.signature.len() == 64
-                && step.at < TIME_MAX
-                && step.domain.clone().is_none_or(is_domain)
-        };
         fits(&self.first)
             && self.counter.as_ref().is_none_or(fits)
             && self.until.is_none_or(|until| until < TIME_MAX)
             && (1..=4).contains(&self.steps.len())
-            && self.steps.iter().all(is_step)
+            && self.steps.iter().all(Step::is_well_formed)
+    }
+}
+
+impl Step {
+    fn is_well_formed(&self) -> bool {
+        if self.signature.len() != 64 || self.at >= TIME_MAX {
+            return false;
+        }
+
+        let Some(DomainSignature {
+            domain,
+            key,
+            signature,
+        }) = self.domain.clone()
+        else {
+            return true;
+        };
+        let proof = DomainProof {
+            domain,
+            key,
+            until: self.at,
+            signature,
+        };
+        proof.is_within_limits()
     }
 }

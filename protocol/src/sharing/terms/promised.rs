@@ -31,15 +31,18 @@ pub(crate) fn promise(
     texts: Vec<Vec<Clause>>,
 ) -> StepResult<()> {
     tx.put(&key(peer.id), &Promised(texts));
-    Proposal::with(tx, peer.id)?
-        .iter_mut()
-        .try_for_each(|proposal| proposal.sign_if_accepted(tx, peer))
+    for mut proposal in Proposal::with(tx, peer.id)? {
+        proposal.sign_if_accepted(tx, peer)?;
+    }
+    Ok(())
 }
 
+/// Loads the texts that are promised to a peer.
 pub(super) fn to(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<Vec<Clause>>> {
     Ok(tx.get::<Promised>(&key(peer))?.unwrap_or_default().0)
 }
 
+/// Deletes all that is promised to a peer.
 pub(crate) fn forget(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
     if tx.has(&key(peer))? {
         tx.delete(&key(peer));

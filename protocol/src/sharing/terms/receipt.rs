@@ -1,4 +1,4 @@
-//! Receipts, which let a third party check a loan (docs/PROTOCOL.md §15.3).
+//! Receipts, which let a third party check a grant (docs/PROTOCOL.md §15.3).
 //!
 //! Both sides sign what was lent under an agreement, for what purpose and until when. The log's
 //! signatures cannot serve for this, because they cover sealed bodies and the hashes of values.
@@ -27,74 +27,76 @@ use crate::{
         task::Task,
         tx::{StepResult, Tx},
     },
-    wire::{body::Granted, extras::WithinLimits},
+    wire::{
+        body::Granted,
+        extras::{NamedRecipients, WithinLimits},
+    },
 };
 
-/// The domain separator of a loan's signatures.
+/// The domain separator of a grant's signatures.
 pub const SIGNED_AS: &str = "allod/loan/1";
 
-/// One side's signature of a loan.
+/// One side's signature of a grant.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LoanSigned {
+    /// The grant that is signed.
     pub grant: GrantId,
+    /// The signature of its [`statement`], 64 bytes.
     #[serde(with = "serde_bytes")]
     pub signature: Vec<u8>,
 }
 
-/// The statement that both sides sign for a loan. It is text, so that a reader needs no decoder.
+/// The statement that both sides sign for a grant. It is text, so that a reader needs no decoder.
 #[must_use]
-pub fn statement(loan: &Granted, named: &[Recipient]) -> String {
+pub fn statement(grant: &Granted, named: &[Recipient]) -> String {
     let mut lines = vec![
-        format!("agreement {}", hex(&loan.agreement)),
-        format!("grant {}", loan.grant.long()),
-        format!("purpose {}", loan.purpose),
-        format!("mode {}", loan.mode.as_str()),
-        format!("from {}", loan.not_before.as_millis()),
+        format!("agreement {}", hex(&grant.agreement)),
+        format!("grant {}", grant.grant.long()),
+        format!("purpose {}", grant.purpose),
+        format!("mode {}", grant.mode.as_str()),
+        format!("from {}", grant.not_before.as_millis()),
     ];
-    lines.extend(
-        loan.not_after
-            .map(|until| format!("until {}", until.as_millis())),
-    );
-    lines.extend(
-        loan.selectors
-            .iter()
-            .map(|selector| format!("selector {selector}")),
-    );
+    if let Some(until) = grant.not_after {
+        lines.push(format!("until {}", until.as_millis()));
+    }
+    for selector in &grant.selectors {
+        lines.push(format!("selector {selector}"));
+    }
 
-    for one in recipients::extra(named, &loan.selectors)
-        .unwrap_or_default()
-        .0
-    {
-        let places = Vec::from_iter(one.selectors.iter().map(u16::to_string)).join(",");
-        lines.push(format!("recipient {} {places} {}", one.site, one.name));
+    let NamedRecipients(named) = recipients::extra(named, &grant.selectors).unwrap_or_default();
+    for recipient in named {
+        let indexes: Vec<_> = recipient.selectors.iter().map(u16::to_string).collect();
+        lines.push(format!(
+            "recipient {} {} {}",
+            recipient.site,
+            indexes.join(","),
+            recipient.name
+        ));
     }
     lines.join("\n")
 }
 
-pub(super) fn key(loan: &Grant) -> Key {
+/// The key of the row with the peer's signature of a grant.
+pub(super) fn key(grant: &Grant) -> Key {
     Key::table(Table::Terms)
-        .and(loan.relationship.as_bytes())
-        .and(loan.id.as_bytes())
+        .and(grant.relationship.as_bytes())
+        .and(grant.id.as_bytes())
 }
 
-/// Ed25519 is deterministic, so our own signature need not be stored.
-fn ours(tx: &Tx<'_>, peer: &Relationship, loan: &Grant) -> Vec<u8> {
-    peer.sign(
-        tx,
-        SIGNED_AS,
-        statement(&loan.said(), &loan.recipients).as_bytes(),
-    )
-    .to_vec()
+/// Computes our signature of a grant. Ed25519 is deterministic, so it need not be stored.
+fn ours(tx: &Tx<'_>, peer: &Relationship, grant: &Grant) -> Vec<u8> {
+    let statement = statement(&grant.said(), &grant.recipients);
+    peer.sign(tx, SIGNED_AS, statement.as_bytes()).to_vec()
 }
 
-/// Sends our signature of a loan, if it is under signed terms.
-pub(crate) fn sign(tx: &mut Tx<'_>, peer: &Relationship, loan: &Grant) -> StepResult<()> {
-    if agreement::is_built_in(&loan.agreement) || !peer.may_be_told() {
+/// Sends our signature of a grant, if it is under signed terms.
+pub(crate) fn sign(tx: &mut Tx<'_>, peer: &Relationship, grant: &Grant) -> StepResult<()> {
+    if agreement::is_built_in(&grant.agreement) || !peer.may_be_told() {
         return Ok(());
     }
     let body = LoanSigned {
-        grant: loan.id,
-        signature: ours(tx, peer, loan),
+        grant: grant.id,
+        signature: ours(tx, peer, grant),
     };
     unless_too_old(log::append(tx, peer, &body, None)).map(drop)
 }
@@ -111,31 +113,30 @@ impl EntryHandler for LoanSigned {
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
     fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Grant>> {
-        let Some(loan) = Grant::find(tx, peer.id, self.grant)? else {
+        let Some(grant) = Grant::find(tx, peer.id, self.grant)? else {
             return Ok(None);
         };
 
-        let agreed = Proposal::agreed(tx, peer.id, loan.agreement)?;
-        let may = agreed.is_some_and(|agreed| covers(&agreed, &loan))
-            && !tx.has(&key(&loan))?
-            && is_signed(
-                peer.their_key().to_bytes(),
-                SIGNED_AS,
-                statement(&loan.said(), &loan.recipients).as_bytes(),
-                &self.signature,
-            );
-        Ok(may.then_some(loan))
+        let agreed = Proposal::agreed(tx, peer.id, grant.agreement)?;
+        if !agreed.is_some_and(|agreed| covers(&agreed, &grant)) || tx.has(&key(&grant))? {
+            return Ok(None);
+        }
+
+        let statement = statement(&grant.said(), &grant.recipients);
+        let their_key = peer.their_key().to_bytes();
+        let is_valid = is_signed(their_key, SIGNED_AS, statement.as_bytes(), &self.signature);
+        Ok(is_valid.then_some(grant))
     }
 
     fn apply(
-        said: &Authorized<Self>,
-        loan: Grant,
+        entry: &Authorized<Self>,
+        grant: Grant,
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
-        tx.put(&key(&loan), said.body());
-        if loan.direction == Direction::Held {
-            sign(tx, peer, &loan)
+        tx.put(&key(&grant), entry.body());
+        if grant.direction == Direction::Held {
+            sign(tx, peer, &grant)
         } else {
             Ok(())
         }
@@ -150,16 +151,17 @@ impl EntryHandler for LoanSigned {
     }
 }
 
-/// Whether the loan is one from the person that began before the agreement ended.
-fn covers(agreed: &Proposal, loan: &Grant) -> bool {
-    agreed.is_ours == (loan.direction == Direction::Given) && !agreed.has_lapsed(loan.not_before)
+/// Whether the grant is one from the person that began before the agreement ended.
+fn covers(agreed: &Proposal, grant: &Grant) -> bool {
+    agreed.is_ours == (grant.direction == Direction::Given) && !agreed.has_lapsed(grant.not_before)
 }
 
 /// The contents of a receipt. Nothing in it is local, so it is the same on both sides.
 #[derive(Clone, Debug)]
 pub struct Receipt {
+    /// The grant, as its entry states it.
     pub loan: Granted,
-    /// Those whom the loan names. What was handed to them is left out.
+    /// The recipients that the grant names. What was passed to them is left out.
     pub recipients: Vec<Recipient>,
     /// The lender is in `person`, and the holder in `company`.
     pub parties: Parties,
@@ -167,7 +169,7 @@ pub struct Receipt {
     pub holder: String,
     /// None under the built-in agreement, which nobody signs.
     pub negotiation: Option<Negotiation>,
-    /// The lender's and the holder's signatures of the loan. A signature that has not arrived is
+    /// The lender's and the holder's signatures of the grant. A signature that has not arrived is
     /// `None`.
     pub signatures: [Option<Vec<u8>>; 2],
 }
@@ -180,18 +182,18 @@ impl Task for Issue {
     type Output = Receipt;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Receipt> {
-        let loan = Grant::named(tx, &self.0)?;
-        let peer = Relationship::load(tx, loan.relationship)?;
-        let we_lend = loan.direction == Direction::Given;
+        let grant = Grant::named(tx, &self.0)?;
+        let peer = Relationship::load(tx, grant.relationship)?;
+        let we_lend = grant.direction == Direction::Given;
         let agreed =
-            Proposal::agreed(tx, peer.id, loan.agreement)?.filter(|agreed| covers(agreed, &loan));
-        if agreed.is_none() && !agreement::is_built_in(&loan.agreement) {
+            Proposal::agreed(tx, peer.id, grant.agreement)?.filter(|agreed| covers(agreed, &grant));
+        if agreed.is_none() && !agreement::is_built_in(&grant.agreement) {
             return Err(Refusal::AgreementGone { id: self.0 }.into());
         }
 
-        let ours = agreed.is_some().then(|| ours(tx, &peer, &loan));
+        let ours = agreed.is_some().then(|| ours(tx, &peer, &grant));
         let theirs = tx
-            .get::<LoanSigned>(&key(&loan))?
+            .get::<LoanSigned>(&key(&grant))?
             .map(|signed| signed.signature);
         let holder = if we_lend {
             Some(&peer.their_profile)
@@ -200,8 +202,8 @@ impl Task for Issue {
         };
 
         Ok(Receipt {
-            loan: loan.said(),
-            recipients: recipients::heard(loan.extras().get(), &loan.said().selectors),
+            loan: grant.said(),
+            recipients: recipients::heard(grant.extras().get(), &grant.said().selectors),
             parties: Parties::of(&peer, we_lend),
             holder: holder
                 .map(|profile| profile.name.clone())

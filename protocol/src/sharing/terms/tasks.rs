@@ -21,11 +21,13 @@ use crate::{
 /// A proposal as people see it.
 #[derive(Clone, Debug)]
 pub struct View {
+    /// The proposal's row.
     pub proposal: Proposal,
+    /// The peer's petname.
     pub peer: String,
     /// Our name for the text that is open or accepted, if we have such a set.
     pub name: Option<String>,
-    /// Whether it has expired or the relationship is closed, so that it is only kept as proof.
+    /// Whether it has expired or the relationship is closed, so that it is only retained as proof.
     pub has_ended: bool,
 }
 
@@ -45,14 +47,19 @@ fn view(tx: &Tx<'_>, sets: &[Set], proposal: Proposal) -> StepResult<View> {
 }
 
 impl Proposal {
-    pub(super) fn by_agreement(mut all: Vec<Self>, beginning: &str) -> Result<Self, Refusal> {
-        let long = |one: &Self| one.agreement.map(|hash| AgreementId::of(&hash).long());
-        all.retain(|one| long(one).is_some_and(|id| id.starts_with(beginning)));
-        if all.len() > 1 {
-            return Err(Refusal::ambiguous(beginning, all.iter().filter_map(long)));
+    /// Picks the one proposal whose agreement id has this prefix.
+    pub(super) fn by_agreement(mut proposals: Vec<Self>, id_prefix: &str) -> Result<Self, Refusal> {
+        let long_id =
+            |proposal: &Self| proposal.agreement.map(|hash| AgreementId::of(&hash).long());
+        proposals.retain(|proposal| long_id(proposal).is_some_and(|id| id.starts_with(id_prefix)));
+        if proposals.len() > 1 {
+            return Err(Refusal::ambiguous(
+                id_prefix,
+                proposals.iter().filter_map(long_id),
+            ));
         }
-        all.pop().ok_or_else(|| Refusal::NoSuchCase {
-            id: beginning.to_owned(),
+        proposals.pop().ok_or_else(|| Refusal::NoSuchCase {
+            id: id_prefix.to_owned(),
             verb: "agreements".to_owned(),
         })
     }
@@ -61,9 +68,11 @@ impl Proposal {
 /// Signs a set of terms and sends it to a company.
 #[derive(Debug)]
 pub struct Propose {
+    /// The company's petname.
     pub peer: String,
     /// The name of a set of clauses.
     pub terms: String,
+    /// After this time no grant begins under the agreement.
     pub until: Option<Timestamp>,
 }
 
@@ -80,7 +89,9 @@ impl Task for Propose {
 /// An answer to a proposed text.
 #[derive(Clone, Debug)]
 pub enum Response {
+    /// Signs the open text.
     Accept,
+    /// Rejects the open text.
     Decline,
     /// Offers the set with this name instead.
     Counter(String),
@@ -91,6 +102,7 @@ pub enum Response {
 pub struct Reply {
     /// A prefix of the id of a proposal or an ask.
     pub id: String,
+    /// Our answer.
     pub response: Response,
 }
 
@@ -100,12 +112,12 @@ impl Reply {
     fn answer_ask(self, tx: &mut Tx<'_>) -> StepResult<Proposal> {
         let ask = ask::open_to_us(tx, &self.id)?;
         let peer = Relationship::load(tx, ask.relationship)?;
-        let theirs = ask
+        let asked_terms = ask
             .terms
             .clone()
             .ok_or(Refusal::AskHasNoTerms { id: self.id })?;
         let clauses = match self.response {
-            Response::Accept => theirs.clauses,
+            Response::Accept => asked_terms.clauses,
             Response::Decline => {
                 choice::choose(tx, &peer, &ask.purpose, None, None)?
                     .mine
@@ -176,8 +188,11 @@ impl Task for Show {
 /// Lists proposals, oldest first.
 #[derive(Debug)]
 pub struct List {
+    /// Only those with this peer.
     pub peer: Option<String>,
+    /// Only those in this state.
     pub state: Option<State>,
+    /// The page to return.
     pub page: Page,
 }
 
@@ -185,26 +200,27 @@ impl Task for List {
     type Output = Listing<View>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Listing<View>> {
-        let mut all = match self.peer {
+        let mut proposals = match self.peer {
             Some(name) => Proposal::with(tx, Relationship::named(tx, &name)?.id)?,
             None if self.state.is_some_and(awaited::has) => awaited::candidates(tx)?,
             None => Proposal::all(tx)?,
         };
-        all.retain(|one| self.state.is_none_or(|state| state == one.body.state()));
-        all.sort_by_key(|one| (one.body.steps[0].at, one.shown));
-        let Listing { items, next } = self.page.of(all, |one| one.shown.long());
+        proposals.retain(|proposal| {
+            self.state
+                .is_none_or(|state| state == proposal.body.state())
+        });
+        proposals.sort_by_key(|proposal| (proposal.body.steps[0].at, proposal.shown));
+        let Listing { items, next } = self.page.of(proposals, |proposal| proposal.shown.long());
         let sets = if items.is_empty() {
             Vec::new()
         } else {
             sets::all(tx)?
         };
 
-        Ok(Listing {
-            items: items
-                .into_iter()
-                .map(|one| view(tx, &sets, one))
-                .collect::<Result<_, _>>()?,
-            next,
-        })
+        let mut views = Vec::new();
+        for proposal in items {
+            views.push(view(tx, &sets, proposal)?);
+        }
+        Ok(Listing { items: views, next })
     }
 }

@@ -41,16 +41,16 @@ pub(crate) fn page(
         .as_deref()
         .and_then(key_of)
         .filter(|key| key.as_bytes().starts_with(prefix.as_bytes()));
-    let most = if since.is_some() {
+    let scan_limit = if since.is_some() {
         page.limit.max(SEARCHED_AT_ONCE)
     } else {
         page.limit
     };
 
-    let mut rows = tx.scan::<Report>(&prefix, after.as_ref(), most.saturating_add(1))?;
+    let mut rows = tx.scan::<Report>(&prefix, after.as_ref(), scan_limit.saturating_add(1))?;
     let mut last = None;
-    if rows.len() > most {
-        rows.truncate(most);
+    if rows.len() > scan_limit {
+        rows.truncate(scan_limit);
         last = rows.last().map(|(key, _)| key.clone());
     }
     rows.retain(|(_, report)| Some(report.at) >= since);
@@ -88,9 +88,10 @@ fn key_of(cursor: &str) -> Option<Key> {
     Some(Key::table(Table::UseReports).and(&bytes))
 }
 
+/// Describes stored reports in the order of time. Those whose peer or grant is gone are left out.
 fn views(tx: &Tx<'_>, rows: Vec<(Key, Report)>) -> StoreResult<Vec<UsedView>> {
-    let peer_of = |key: &Key| RelationshipId::from_bytes(key.sixteen(0));
-    let ids = BTreeSet::from_iter(rows.iter().map(|(key, _)| peer_of(key)));
+    let peer_of = |key: &Key| key.relationship_id();
+    let ids: BTreeSet<_> = rows.iter().map(|(key, _)| peer_of(key)).collect();
     tx.prefetch(
         [Table::Relationships, Table::Grants, Table::EndedGrants],
         ids.iter().copied(),

@@ -29,7 +29,7 @@ use crate::{
     },
 };
 
-/// Beyond this many tallies in a month, a use counts under its loan's purpose and without its
+/// Beyond this many tallies in a month, a use counts under its grant's purpose and without its
 /// reason.
 const TALLIES_MAX: usize = 64;
 /// The most uses that one line of a report adds, so that no sum overflows.
@@ -40,7 +40,7 @@ const REBUILT_AT_ONCE: usize = 1_000;
 /// The uses of each field by purpose and reason. The reason is empty if there is none.
 pub type Tallies = BTreeMap<(String, Purpose, String), u64>;
 
-/// One relationship's row.
+/// The stored totals of one relationship.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(super) struct Totals {
     /// The newest month with a use, as [`month_of`] counts it.
@@ -48,7 +48,7 @@ pub(super) struct Totals {
     tallies: Tallies,
     /// The uses of the other months.
     months: BTreeMap<i32, u64>,
-    /// The selectors whose values a system of the peer keeps.
+    /// The indexes of the selectors whose values a system of the peer retains.
     kept: BTreeMap<GrantId, BTreeSet<u16>>,
     /// When each selector was last downloaded.
     downloads: BTreeMap<String, Timestamp>,
@@ -59,10 +59,19 @@ impl Coded for Totals {}
 /// The lines of one entry, on their way into the totals.
 #[derive(Default)]
 pub(super) struct Addition {
-    /// Each key with the purpose of its loan, and its count.
-    tallies: Vec<((String, Purpose, String), Purpose, u64)>,
+    tallies: Vec<NewTally>,
     kept: Vec<(GrantId, u16)>,
     downloads: Vec<(String, Timestamp)>,
+}
+
+/// The uses that one line of a report adds.
+struct NewTally {
+    path: String,
+    /// The purpose that the peer reported.
+    purpose: Purpose,
+    reason: String,
+    grant_purpose: Purpose,
+    count: u64,
 }
 
 impl Addition {
@@ -83,29 +92,32 @@ impl Addition {
             } else {
                 report.note.reason.clone()
             };
-            let count = line.count.min(COUNT_MAX);
-            self.tallies.push((
-                (path, line.purpose.clone(), reason),
-                grant.purpose.clone(),
-                count,
-            ));
+            self.tallies.push(NewTally {
+                path,
+                purpose: line.purpose.clone(),
+                reason,
+                grant_purpose: grant.purpose.clone(),
+                count: line.count.min(COUNT_MAX),
+            });
         }
     }
 
+    /// Adds the counts to a month's tallies.
     fn tally(self, tallies: &mut Tallies) {
-        for (mut key, agreed, count) in self.tallies {
+        for new in self.tallies {
+            let mut key = (new.path.clone(), new.purpose, new.reason);
             if tallies.len() >= TALLIES_MAX && !tallies.contains_key(&key) {
-                key = (key.0, agreed, String::new());
+                key = (new.path, new.grant_purpose, String::new());
             }
             let sum = tallies.entry(key).or_default();
-            *sum = sum.saturating_add(count);
+            *sum = sum.saturating_add(new.count);
         }
     }
 }
 
 impl Totals {
-    /// The totals of a relationship. If an older program stored its reports, they are read to make
-    /// them.
+    /// Loads the totals of a relationship. If an older release stored its reports, they are rebuilt
+    /// from those.
     pub(super) fn of(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Self> {
         match tx.get(&Key::use_totals(peer.id))? {
             Some(totals) => Ok(totals),
@@ -113,6 +125,7 @@ impl Totals {
         }
     }
 
+    /// Computes the totals from all stored reports.
     fn rebuilt(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Self> {
         let mut totals = Self::default();
         let mut months = BTreeMap::<i32, Tallies>::new();
@@ -125,11 +138,10 @@ impl Totals {
                 REBUILT_AT_ONCE,
             )?;
             let mut additions = BTreeMap::<i32, Addition>::new();
-            for (key, report) in page
-                .iter()
-                .filter(|(_, report)| report.direction == Direction::Given)
-            {
-                if let Some(grant) = grants.with_line(tx, peer.id, &report.line)? {
+            for (key, report) in &page {
+                if report.direction == Direction::Given
+                    && let Some(grant) = grants.with_line(tx, peer.id, &report.line)?
+                {
                     let month = month_within(tx, peer, report.at);
                     additions
                         .entry(month)
@@ -149,12 +161,11 @@ impl Totals {
             }
         }
 
-        for (month, tallies) in months
-            .into_iter()
-            .filter(|(_, tallies)| !tallies.is_empty())
-        {
-            totals.begin_month(month);
-            totals.tallies = tallies;
+        for (month, tallies) in months {
+            if !tallies.is_empty() {
+                totals.begin_month(month);
+                totals.tallies = tallies;
+            }
         }
         Ok(totals)
     }
@@ -189,7 +200,7 @@ impl Totals {
         Ok(())
     }
 
-    /// Notes what was downloaded and what is kept.
+    /// Notes what was downloaded and what is retained.
     fn mark(&mut self, tx: &Tx<'_>, peer: &Relationship, addition: &Addition) -> StoreResult<()> {
         for (path, at) in &addition.downloads {
             let last = self.downloads.entry(path.clone()).or_default();
@@ -204,9 +215,9 @@ impl Totals {
             self.kept.entry(*grant).or_default().insert(*selector);
         }
         if has_new_grant {
-            let running = self.running_and_kept(tx, peer)?;
+            let retained = self.running_and_kept(tx, peer)?;
             self.kept
-                .retain(|id, _| running.iter().any(|grant| grant.id == *id));
+                .retain(|id, _| retained.iter().any(|grant| grant.id == *id));
         }
         Ok(())
     }
@@ -231,21 +242,21 @@ impl Totals {
         months
     }
 
-    /// The grants of which a system keeps values, as far as they are active or suspended.
+    /// The grants of which a system retains values, as far as they are active or suspended.
     fn running_and_kept(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Grant>> {
-        let mut running = Vec::new();
+        let mut retained = Vec::new();
         for id in self.kept.keys() {
             if let Some(grant) = Grant::find(tx, peer.id, *id)?
                 && (grant.is_active(tx.wall()) || suspended::is(tx, &grant)?)
             {
-                running.push(grant);
+                retained.push(grant);
             }
         }
-        Ok(running)
+        Ok(retained)
     }
 }
 
-/// Stores the totals of a relationship whose reports an older program stored, so that they are read
+/// Stores the totals of a relationship whose reports an older release stored, so that they are read
 /// only once.
 pub(crate) fn take_up(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
     if !tx.has(&Key::use_totals(peer.id))? && tx.has_any(&Key::use_reports_of(peer.id))? {
@@ -271,18 +282,18 @@ fn looks(tallies: &Tallies) -> u64 {
         let record = path
             .rsplit_once('/')
             .map_or(path.as_str(), |(record, _)| record);
-        let most = records.entry((purpose, reason, record)).or_default();
-        *most = (*count).max(*most);
+        let max_count = records.entry((purpose, reason, record)).or_default();
+        *max_count = (*count).max(*max_count);
     }
 
     let mut occasions = BTreeMap::<_, (u64, u64)>::new();
-    for ((purpose, reason, record), most) in records {
+    for ((purpose, reason, record), max_count) in records {
         let (others, answers) = occasions.entry((purpose, reason)).or_default();
         let kind = record.split('/').next().unwrap_or_default();
         if ["answer", ONLY_FOR].contains(&kind) {
-            *answers = most.max(*answers);
+            *answers = max_count.max(*answers);
         } else {
-            *others = others.saturating_add(most);
+            *others = others.saturating_add(max_count);
         }
     }
     occasions
@@ -307,10 +318,13 @@ pub(super) fn unusual(months: &BTreeMap<i32, u64>, month: i32) -> Option<Unusual
 /// The uses of one calendar month, in UTC.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MonthView {
+    /// The year.
     pub year: i32,
     /// From 1 to 12.
     pub month: i32,
+    /// How often the peer looked at what we lend.
     pub count: u64,
+    /// Set if that is far more than in earlier months.
     pub unusual: Option<Unusual>,
 }
 
@@ -322,7 +336,7 @@ pub struct TotalsView {
     /// Those of the last of these months. Its first 64 are exact, and later uses have lost their
     /// reason.
     pub tallies: Tallies,
-    /// The selectors of running loans whose values a system of the peer keeps.
+    /// The selectors of active grants whose values a system of the peer retains.
     pub kept: Vec<Selector>,
     /// When each selector was last downloaded.
     pub downloads: BTreeMap<String, Timestamp>,
@@ -354,12 +368,10 @@ impl Task for UseTotals {
 
         let mut kept = Vec::new();
         for grant in totals.running_and_kept(tx, &peer)? {
-            let places = totals.kept.remove(&grant.id).unwrap_or_default();
-            kept.extend(
-                places
-                    .into_iter()
-                    .map(|place| grant.selector(place).clone()),
-            );
+            let indexes = totals.kept.remove(&grant.id).unwrap_or_default();
+            for index in indexes {
+                kept.push(grant.selector(index).clone());
+            }
         }
         Ok(TotalsView {
             months,

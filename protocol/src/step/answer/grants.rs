@@ -70,6 +70,7 @@ impl AskDirection {
     }
 }
 
+/// The state of an ask.
 #[derive(
     Clone,
     Copy,
@@ -84,10 +85,15 @@ impl AskDirection {
 )]
 #[strum(serialize_all = "snake_case")]
 pub enum AskState {
+    /// It is not answered yet.
     Open,
+    /// All of it was granted.
     Granted,
+    /// A part of it was granted.
     Partly,
+    /// The side that was asked said no.
     Declined,
+    /// The asker withdrew it.
     Withdrawn,
 }
 
@@ -99,55 +105,81 @@ impl AskState {
     }
 }
 
-/// Somebody else who gets fields of an ask or a grant, such as a carrier. Its name and site are the
-/// holder's word.
+/// Somebody else who gets fields of an ask or a grant, such as a carrier. Its name and site are
+/// what the holder claims.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Recipient {
+    /// Its name.
     pub name: String,
+    /// The host name of its website.
     pub site: String,
+    /// What it may get.
     pub selectors: Vec<Selector>,
-    /// The selectors whose values the holder says it has handed over, and when it last did.
+    /// The selectors whose values the holder says it has passed on.
     pub passed: Vec<Selector>,
+    /// When the holder last passed any on.
     pub passed_at: Option<Timestamp>,
 }
 
+/// An ask, as it is listed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AskView {
+    /// Who else would get some of the fields.
     pub recipients: Vec<Recipient>,
+    /// Its id.
     pub ask: String,
+    /// The peer's petname.
     pub peer: String,
+    /// Who asked whom.
     pub direction: AskDirection,
     /// Each with whether it is required.
     pub selectors: Vec<(Selector, bool)>,
+    /// What the fields are wanted for.
     pub purpose: Purpose,
+    /// Why, in the asker's words.
     pub reason: Option<String>,
+    /// What the lender gets in return, in the asker's words.
     pub benefit: Option<String>,
+    /// The mode that it asks for.
     pub mode: Mode,
+    /// When the grant is to end, if ever.
     pub until: Option<Timestamp>,
+    /// When it was asked.
     pub at: Timestamp,
+    /// Whether and how it was answered.
     pub state: AskState,
+    /// The reason that was given for declining it.
     pub declined_because: Option<String>,
     /// The terms that it brings: the code of a standard set, or `own`.
     pub terms: Option<String>,
+    /// The id of the grant that answered it.
     pub grant: Option<String>,
     /// A second grant, which has the computed answers.
     pub answers_grant: Option<String>,
 }
 
+/// A grant that was just made.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GrantedView {
     /// A second grant, which has the computed answers among `selectors` and lends them once.
     pub answers_grant: Option<String>,
     /// The id of its agreement, unless that is the built-in one.
     pub signed: Option<String>,
+    /// Its id.
     pub grant: String,
+    /// Its mode.
     pub mode: Mode,
+    /// The holder's petname.
     pub peer: String,
+    /// What is lent.
     pub selectors: Vec<Selector>,
+    /// When it ends, if ever.
     pub until: Option<Timestamp>,
+    /// Until when the holder may read without hearing from us.
     pub lease_until: Option<Timestamp>,
 }
 
+/// The state of a grant.
 #[derive(
     Clone,
     Copy,
@@ -162,9 +194,13 @@ pub struct GrantedView {
 )]
 #[strum(serialize_all = "snake_case")]
 pub enum GrantState {
+    /// It is in force.
     Active,
+    /// It is paused after a restore.
     Suspended,
+    /// It was revoked or given back.
     Revoked,
+    /// Its time is over.
     Expired,
 }
 
@@ -191,8 +227,11 @@ impl GrantState {
 )]
 #[strum(serialize_all = "snake_case")]
 pub enum Purge {
+    /// There is nothing to purge.
     None,
+    /// The holder has not confirmed the purge yet.
     Awaited,
+    /// The holder has signed that its copies are gone.
     Confirmed,
 }
 
@@ -224,56 +263,84 @@ impl Unconfirmed {
     }
 }
 
+/// A grant, as it is listed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GrantView {
+    /// Who else may get some of the fields.
     pub recipients: Vec<Recipient>,
+    /// Its id.
     pub grant: String,
+    /// The peer's petname.
     pub peer: String,
+    /// Whether we lend or hold it.
     pub direction: Direction,
+    /// What it covers.
     pub selectors: Vec<Selector>,
-    /// Selectors that were taken back while the grant continues.
+    /// Selectors that were revoked while the grant continues.
     pub taken_back: Vec<Selector>,
+    /// What the values may be used for.
     pub purpose: Purpose,
+    /// How the values are passed on.
     pub mode: Mode,
+    /// When it began.
     pub from: Timestamp,
+    /// When it ends, if ever.
     pub until: Option<Timestamp>,
+    /// Until when the holder may read without hearing from the lender.
     pub lease_until: Option<Timestamp>,
+    /// Whether it is in force.
     pub state: GrantState,
+    /// When it ended.
     pub ended_at: Option<Timestamp>,
     /// Its holder ended it.
     pub given_back: bool,
     /// Our clock ran ahead and ended it. `ended_at` is the end that was agreed, which has not come
     /// yet.
     pub ended_early: bool,
+    /// Whether the holder has confirmed that its copies are gone.
     pub purge: Purge,
+    /// When it confirmed that.
     pub purged_at: Option<Timestamp>,
+    /// What is known of copies whose purge is not confirmed.
     pub unconfirmed: Option<Unconfirmed>,
     /// For a grant of ours: how far it has come with its values, or how far its end has if `purge`
     /// is awaited or the grant is over.
     pub delivery: Option<Delivery>,
     /// Hex of the agreement's hash.
     pub agreement: String,
+    /// When a value was last delivered under it.
     pub last_delivery: Option<Timestamp>,
+    /// When a value was last used.
     pub last_use: Option<Timestamp>,
+    /// How many uses were counted.
     pub uses: u64,
 }
 
+/// What a revocation ended of one grant.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RevokedGrant {
+    /// The grant's id.
     pub grant: String,
+    /// Its mode.
     pub mode: Mode,
+    /// The revoked selectors.
     pub selectors: Vec<Selector>,
+    /// When they were revoked.
     pub at: Timestamp,
     /// The newest version of any of its fields that was delivered, 0 if none was.
     pub delivered_through: u64,
 }
 
+/// The result of a revocation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RevokedView {
     /// Those who were allowed to get any of it. A revocation does not reach them.
     pub recipients: Vec<Recipient>,
+    /// The grants that it affected.
     pub revoked: Vec<RevokedGrant>,
+    /// What the peer still gets under other selectors, each with the id of its grant.
     pub still_lent: Vec<(String, Selector)>,
+    /// Whether the holder has confirmed that its copies are gone.
     pub purge: Purge,
     /// Until when an honest holder that is cut off may still read.
     pub lease_until: Option<Timestamp>,
@@ -283,18 +350,28 @@ pub struct RevokedView {
     pub may_hold_unlisted: bool,
 }
 
+/// One line of a use report, as it is listed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UsedView {
-    /// The recipient to whom the holder handed it.
+    /// The recipient to whom the holder passed it.
     pub passed_to: Option<String>,
+    /// When it was reported.
     pub at: Timestamp,
+    /// The peer's petname.
     pub peer: String,
+    /// Whether we lend or hold the grant.
     pub direction: Direction,
+    /// The grant's id.
     pub grant: String,
+    /// The field or column that was used.
     pub path: String,
+    /// What it was used for.
     pub purpose: Purpose,
+    /// How often it was used.
     pub count: u64,
+    /// The time of the first use.
     pub from: Timestamp,
+    /// The time of the last use.
     pub to: Timestamp,
     /// Why it was read, in the holder's words.
     pub reason: Option<String>,
@@ -309,6 +386,7 @@ pub struct UsedView {
 /// A month with more than three times the usual use.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Unusual {
+    /// The uses in that month.
     pub count: u64,
     /// The median of the earlier months that had any use.
     pub usual: u64,

@@ -43,7 +43,7 @@ pub enum Delivery {
     Kept,
     /// The peer has stored it durably.
     Delivered,
-    /// The peer has signed that its copies are gone. Only the end of a loan comes this far.
+    /// The peer has signed that its copies are gone. Only the end of a grant comes this far.
     Confirmed,
 }
 
@@ -55,9 +55,12 @@ impl Delivery {
     }
 }
 
+/// How far a command's entries have come towards one peer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DeliveryStatus {
+    /// The peer's petname.
     pub peer: String,
+    /// The stage that they have reached.
     pub state: Delivery,
     /// Why the peer has not received it; none if it has.
     pub because: Option<Hindrance>,
@@ -135,12 +138,18 @@ impl PairingStage {
     }
 }
 
+/// A pairing in progress, or its result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PairingView {
+    /// Our id of the invitation.
     pub id: InvitationId,
+    /// How far it has come.
     pub stage: PairingStage,
+    /// The peer's petname, once it is known.
     pub peer: Option<String>,
+    /// The six words to compare, once they are known.
     pub words: Vec<String>,
+    /// The same code as seven emoji.
     pub emoji: Vec<Emoji>,
     /// Why it ended.
     pub ended: Option<Refusal>,
@@ -158,9 +167,12 @@ pub struct PairingView {
     pub markets: Vec<MarketUrl>,
 }
 
+/// One of our invitations, as it is listed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct InvitationView {
+    /// Its id.
     pub id: InvitationId,
+    /// When it expires.
     pub expires: Timestamp,
     /// `open`, `used`, `expired`.
     pub state: &'static str,
@@ -183,10 +195,13 @@ pub enum CodeAt {
 /// A counter code that is not withdrawn.
 #[derive(Clone, Debug)]
 pub struct CodeView {
+    /// Its id.
     pub id: CodeId,
     /// What is printed. It holds no secret.
     pub text: String,
+    /// When it was made.
     pub made: Timestamp,
+    /// The multiaddrs that it names.
     pub addresses: Vec<String>,
     /// Whether they are the company's front, which no node gives out as its own.
     pub is_front: bool,
@@ -196,6 +211,7 @@ pub struct CodeView {
     pub markets: Vec<MarketUrl>,
     /// The other markets that it names.
     pub lost_markets: Vec<MarketUrl>,
+    /// The ask that goes to whoever pairs by it.
     pub ask: Option<Asking>,
     /// The URL to which its picture links.
     pub app: Option<String>,
@@ -213,15 +229,22 @@ impl CodeView {
 /// An ask for whoever pairs by an invitation or a counter code.
 #[derive(Clone, Debug)]
 pub struct Asking {
+    /// The fields that the company needs.
     pub required: Vec<Selector>,
+    /// The fields that it would also like.
     pub optional: Vec<Selector>,
+    /// What it wants them for.
     pub purpose: Purpose,
+    /// Why it asks, in its own words.
     pub reason: Option<String>,
+    /// What the lender gets in return.
     pub benefit: Option<String>,
+    /// When the grant is to end, if ever.
     pub until: Option<Timestamp>,
-    /// How long the loan is to last from the moment of asking. With `until`, the earlier end
+    /// How long the grant is to last from the moment of asking. With `until`, the earlier end
     /// counts.
     pub lasts: Option<Duration>,
+    /// The mode that it asks for.
     pub mode: Mode,
     /// The name of the company's own terms.
     pub terms: Option<String>,
@@ -242,9 +265,13 @@ pub struct Asking {
 )]
 #[strum(serialize_all = "snake_case")]
 pub enum PeerState {
+    /// The pairing is not confirmed by both sides yet.
     Pending,
+    /// Both sides confirmed, and the relationship works.
     Paired,
+    /// Nothing is exchanged, because a history or an identity is contradictory.
     Frozen,
+    /// One side ended the relationship.
     Closed,
     /// This home was restored from a backup. Its grants are suspended until the person resumes
     /// them.
@@ -259,11 +286,13 @@ impl PeerState {
     }
 }
 
-/// The way that a connection takes.
+/// The route that a connection takes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, EnumString, IntoStaticStr)]
 #[strum(serialize_all = "snake_case")]
 pub enum Via {
+    /// Straight to the peer's address.
     Direct,
+    /// Through boxes at a market.
     Market,
 }
 
@@ -275,12 +304,16 @@ impl Via {
     }
 }
 
+/// A peer and the state of our relationship with it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PeerView {
     /// Its permanent id.
     pub id: RelationshipId,
+    /// Its petname.
     pub peer: String,
+    /// Who runs it, by its own account.
     pub kind: Option<NodeKind>,
+    /// The name in its profile, which proves nothing.
     pub calls_itself: String,
     /// The account that our side gave it.
     pub account: Option<String>,
@@ -294,9 +327,13 @@ pub struct PeerView {
     pub is_device: bool,
     /// The six words of such a pairing, for comparing later. Empty for any other.
     pub words: Vec<String>,
+    /// The domain that it claims, and whether that is proven.
     pub domain: Option<DomainView>,
+    /// The domain's part in confirming its restore.
     pub restore_check: Option<RestoreCheckView>,
+    /// When we paired.
     pub since: Timestamp,
+    /// Whether it is connected now.
     pub online: bool,
     /// How it is connected now; none if it is not.
     pub via: Option<Via>,
@@ -308,39 +345,48 @@ pub struct PeerView {
     /// It was full and asked us to come back by then. It is not connected, but news goes to it at
     /// once.
     pub next_visit: Option<Timestamp>,
+    /// When we last heard from it.
     pub last_seen: Option<Timestamp>,
     /// Until when our grants held from this peer may be read without hearing from it.
     pub lease_until: Option<Timestamp>,
+    /// The sequence of its newest entry that we have.
     pub theirs_seq: u64,
+    /// The sequence of our newest entry.
     pub mine_seq: u64,
     /// Entries of ours that it has not acknowledged.
     pub queued: u64,
+    /// Changes that wait to be written into our log for it.
     pub due: u64,
+    /// The state of the relationship.
     pub state: PeerState,
     /// A grant to this peer waits for the person to resume it.
     pub suspended: bool,
     /// It is frozen since this home is an older copy than the peer knows.
     pub knows_newer: bool,
-    /// It may hold loans that another copy of this home has made. Taking back everything ends those
+    /// It may hold grants that another copy of this home has made. Revoking everything ends those
     /// too.
     pub may_hold_unlisted: bool,
-    /// With `may_hold_unlisted`: when everything was taken back, if the peer has signed that it has
-    /// heard of that.
+    /// With `may_hold_unlisted`: when everything was revoked, if the peer has signed that it has
+    /// received that.
     pub all_taken_back: Option<Timestamp>,
-    /// The market that has lost our box for this peer, which lends to us and has not been heard
+    /// The market that has lost our box for this peer, which lends to us and has not synced
     /// since.
     pub lost_box_at: Option<MarketUrl>,
     /// It is a company that has not announced support for rights requests.
     pub needs_letters: bool,
     /// Doubts about who one of the two sides is, after somebody restored a backup.
     pub doubts: Vec<DoubtView>,
+    /// The multiaddrs at which we dial it.
     pub addresses: Vec<String>,
     /// The addresses that we last announced to it.
     pub told_addresses: Vec<String>,
     /// Why the last dial failed, as a message id, and when.
     pub last_problem: Option<(&'static str, Timestamp)>,
+    /// Warnings about it.
     pub concerns: Vec<Concern>,
+    /// Our revocations that it has not received.
     pub untold: Option<Untold>,
+    /// Set while it says that it does not know us.
     pub unrecognised: Option<Unrecognised>,
 }
 
@@ -348,7 +394,9 @@ pub struct PeerView {
 /// nothing has ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unrecognised {
+    /// When it first said so.
     pub since: Timestamp,
+    /// Whether we lend it anything.
     pub has_loans: bool,
     /// Whether a rights request of ours is open.
     pub has_request: bool,
@@ -360,10 +408,11 @@ pub struct Unrecognised {
 /// Revocations that a peer has not received.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Untold {
+    /// The revoked selectors.
     pub selectors: Vec<Selector>,
     /// When the newest of them ended.
     pub ended: Timestamp,
-    /// When the peer was last heard.
+    /// When we last heard from the peer.
     pub since: Timestamp,
     /// Until when an honest peer can read its copies. It may be in the past, or
     /// [`Timestamp::NEVER`].
@@ -377,32 +426,40 @@ pub struct Untold {
     /// Whether the peer takes the log of another copy of this home, which may get the answer in our
     /// place.
     pub is_superseded: bool,
-    /// Whether all was taken back, and the peer may hold more than `selectors` from another copy of
-    /// this home.
+    /// Whether everything was revoked, and the peer may hold more than `selectors` from another
+    /// copy of this home.
     pub is_everything: bool,
 }
 
 /// The last time that one of our limits was reached.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReachedView {
+    /// The limit.
     pub limit: crate::model::limit::Limit,
     /// The petname of the peer that reached it, where the limit is for one peer.
     pub peer: Option<String>,
+    /// When it was reached.
     pub at: Timestamp,
 }
 
 /// A warning about a peer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Concern {
+    /// Its clock is ahead of ours.
     ClockAhead {
+        /// By how much, rounded.
         minutes: u64,
     },
+    /// Its clock is behind ours.
     ClockBehind {
+        /// By how much, rounded.
         minutes: u64,
     },
     /// It claimed to have an entry that we never wrote, and could not show our signature.
     FalseClaim,
+    /// The keys of the relationship have missed a rotation.
     OldKeys {
+        /// Their age.
         days: u64,
     },
     /// The disk is nearly full, and its entries wait until there is space.
@@ -429,15 +486,15 @@ impl Concern {
     }
 
     /// Compares the time that a peer has just signed with our own.
-    pub(crate) fn of_clock(theirs: Timestamp, ours: Timestamp) -> Option<Self> {
-        let apart = theirs.since(ours).max(ours.since(theirs));
-        let minutes = (apart.as_secs() + 30) / 60;
-        let concern = if theirs > ours {
+    pub(crate) fn of_clock(their_time: Timestamp, our_time: Timestamp) -> Option<Self> {
+        let skew = their_time.since(our_time).max(our_time.since(their_time));
+        let minutes = (skew.as_secs() + 30) / 60;
+        let concern = if their_time > our_time {
             Self::ClockAhead { minutes }
         } else {
             Self::ClockBehind { minutes }
         };
-        (apart > CLOCK_AHEAD_MAX).then_some(concern)
+        (skew > CLOCK_AHEAD_MAX).then_some(concern)
     }
 }
 
@@ -449,6 +506,7 @@ pub enum DomainState {
     Checking,
     /// The domain has never answered.
     Unchecked,
+    /// The domain names the key.
     Proven,
     /// It was proven, and has not answered or been asked lately.
     Stale,
@@ -469,8 +527,11 @@ impl DomainState {
 /// A peer's domain as people see it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DomainView {
+    /// The domain's name.
     pub domain: String,
+    /// The domain key that the peer showed.
     pub key: [u8; 32],
+    /// Whether the domain names that key.
     pub state: DomainState,
     /// When the domain last named the key.
     pub checked: Option<Timestamp>,
@@ -481,6 +542,7 @@ pub struct DomainView {
 /// The domain that can end the pause after a company's restore, or that has ended it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RestoreCheckView {
+    /// The domain's name.
     pub domain: String,
     /// When it confirmed the restore; none while the pause lasts.
     pub confirmed: Option<Timestamp>,

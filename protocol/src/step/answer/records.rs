@@ -13,7 +13,9 @@ use crate::model::{
 /// The result of writing one field.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Written {
+    /// The field.
     pub path: FieldPath,
+    /// Its version after the write.
     pub version: u64,
     /// The value is the same as before, so there is no new version to deliver.
     pub unchanged: bool,
@@ -24,15 +26,20 @@ pub struct Written {
 /// A removed field, with its last version.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Removed {
+    /// The field.
     pub path: FieldPath,
+    /// Its last version.
     pub version: u64,
 }
 
 /// The removed fields of one record, and whom it was about.
 #[derive(Clone, Debug)]
 pub struct Gone {
+    /// The record.
     pub record: RecordPath,
+    /// Whom it was about.
     pub whose: Whose,
+    /// The fields that were removed.
     pub fields: Vec<Removed>,
 }
 
@@ -41,8 +48,11 @@ pub struct Gone {
 pub enum Whose {
     /// The person whose home this is.
     Ours,
+    /// A company's record that is about nobody. It is lent only by name, never under a `*`.
     Nobody,
+    /// A company's record that every customer may have.
     Everybody,
+    /// A company's record about one customer, who alone may have it.
     Peer(RelationshipId),
 }
 
@@ -79,26 +89,33 @@ impl ImportSoFar {
     }
 }
 
+/// How many records an import has read, and what became of them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub struct ImportCounts {
+    /// All records that were read.
     pub records: u64,
+    /// Those that were created.
     pub new: u64,
+    /// Those that changed an existing record.
     pub changed: u64,
+    /// Those that changed nothing.
     pub unchanged: u64,
 }
 
 /// What a page of an import did, or would do.
 #[derive(Debug, Default)]
 pub struct ImportedView {
+    /// What became of the page's records.
     pub counts: ImportCounts,
     /// How many of the unchanged records stay removed, because the person removed them and the file
     /// has nothing new.
     pub stay_removed: u64,
-    /// How many of the new records were written whole, because nobody had to be told of their
+    /// How many of the new records were written whole, because nobody had to be notified of their
     /// fields.
     pub written_whole: u64,
     /// The first of the new and the changed ones.
     pub brought: Vec<BroughtView>,
+    /// The first of the changes that wait for the person's consent.
     pub held_back: Vec<HeldBackView>,
     /// How many more changes were held back than are listed.
     pub held_back_more: u64,
@@ -107,13 +124,16 @@ pub struct ImportedView {
     pub about_others: Vec<AboutOtherView>,
     /// In a dry run, how each field compares with the values that the matched records have.
     pub compared: std::collections::BTreeMap<crate::model::path::FieldName, Compared>,
+    /// The state to pass to the next page.
     pub so_far: ImportSoFar,
 }
 
 /// How many known values of one field a file has, and how many of them it would replace.
 #[derive(Clone, Debug, Default)]
 pub struct Compared {
+    /// The file's values for which the matched record has a value too.
     pub known: u64,
+    /// Those of them that differ.
     pub replaced: u64,
     /// The first value that would be replaced, and the file's.
     pub example: Option<(Value, Value)>,
@@ -122,16 +142,20 @@ pub struct Compared {
 /// A record that an import made or changed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BroughtView {
+    /// The record.
     pub record: RecordPath,
     /// What a person would call it, where it has a name.
     pub name: Option<String>,
+    /// Whether the import created it.
     pub is_new: bool,
 }
 
 /// A change to a lent field, held back until the person agrees.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HeldBackView {
+    /// The field.
     pub path: FieldPath,
+    /// The petname of a peer that holds it.
     pub peer: String,
     /// The current value, if any.
     pub now: Option<Value>,
@@ -143,6 +167,7 @@ pub struct HeldBackView {
 /// write it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AboutOtherView {
+    /// The record.
     pub record: RecordPath,
     /// Whom the record is about: a word for a peer, `everybody` or `nobody`.
     pub about: String,
@@ -151,19 +176,24 @@ pub struct AboutOtherView {
 /// The summary of one import.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ImportView {
+    /// Its id.
     pub import: ImportId,
+    /// When it ran.
     pub at: Timestamp,
     /// Its files, as a field's history names them.
     pub sources: Vec<String>,
     /// Records that it made.
     pub new: u64,
+    /// Records that it changed.
     pub changed: u64,
+    /// When it was undone, if it was.
     pub undone: Option<Timestamp>,
 }
 
 /// What undoing a page of an import did.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UndoneView {
+    /// The import.
     pub import: ImportView,
     /// How many records that it had created were removed.
     pub removed: u64,
@@ -171,7 +201,9 @@ pub struct UndoneView {
     pub restored: u64,
     /// Records that were changed since, and stay.
     pub kept: u64,
+    /// The first of the changes that wait for the person's consent.
     pub held_back: Vec<HeldBackView>,
+    /// How many more changes were held back than are listed.
     pub held_back_more: u64,
     /// The page after which to continue; none after the last.
     pub next: Option<u32>,
@@ -180,12 +212,19 @@ pub struct UndoneView {
 /// One value with its origin. The id in `path` is a pseudonym where only a column is lent.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FieldView {
+    /// The field's path.
     pub path: String,
+    /// Its value.
     pub value: Value,
+    /// The value's version.
     pub version: u64,
+    /// When it was written.
     pub at: Timestamp,
+    /// Where it came from, such as a file's name.
     pub source: String,
+    /// The petname of its lender or giver, if it is not our own.
     pub peer: Option<String>,
+    /// The id of the grant under which we have it.
     pub grant: Option<String>,
     /// In a preview, the selector under which it would be lent.
     pub selector: Option<Selector>,
@@ -212,20 +251,29 @@ impl FieldView {
     }
 }
 
+/// A record as it is listed, without values.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RecordView {
     /// `kind/id`.
     pub id: String,
+    /// Its kind.
     pub kind: Kind,
+    /// The names of its fields.
     pub fields: Vec<String>,
+    /// When it last changed.
     pub at: Timestamp,
+    /// Whom a company's record is about, as in [`FieldView::about`].
     pub about: Option<String>,
 }
 
+/// A record with all its values, for an export.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ExportedRecord {
+    /// Its path.
     pub record: RecordPath,
+    /// Its fields.
     pub fields: Vec<(FieldName, FieldView)>,
+    /// Whom a company's record is about, as in [`FieldView::about`].
     pub about: Option<String>,
     /// Who gave some of it unasked.
     pub giver: Option<RelationshipId>,

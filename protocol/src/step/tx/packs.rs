@@ -1,4 +1,4 @@
-//! Reads and writes the rows that lie in packs.
+//! Reads and writes the rows that are stored in packs.
 //!
 //! A step keeps the packs that it changes open, and seals each once, when it ends. So writing many
 //! rows is cheap if their tags are neighbours, and costs a pack for each if they are not.
@@ -20,12 +20,16 @@ type ByKey = BTreeMap<Key, Rc<Pack>>;
 /// The packs that a step has open.
 #[derive(Clone, Default)]
 pub(super) struct OpenPacks {
-    /// These hide what `read` and the store have of their tags.
+    /// The packs that the step changed. They hide what the cache and the store have of their tags.
     changed: ByKey,
+    /// A cache of unchanged packs.
     read: RefCell<ByKey>,
+    /// Caches [`Tx::had_rows`], by the table's byte.
     had_rows: RefCell<BTreeMap<u8, bool>>,
-    /// How many rows the step put or deleted, and about how many bytes they have.
-    pub(super) written: (usize, usize),
+    /// How many rows the step put or deleted.
+    pub(super) written_rows: usize,
+    /// About how many bytes these have.
+    pub(super) written_bytes: usize,
 }
 
 impl Tx<'_> {
@@ -36,7 +40,7 @@ impl Tx<'_> {
     pub(crate) fn packed<T: Packed>(&self, key: &Key) -> StoreResult<Option<T>> {
         let (_, pack) = self.pack_around(&moved(key, T::PACKS, tag_of(key)))?;
         match pack.place(tag_of(key)) {
-            Ok(place) => row_of(&pack.members[place]).map(Some),
+            Ok(index) => row_of(&pack.members[index]).map(Some),
             Err(_) => Ok(None),
         }
     }
@@ -53,8 +57,8 @@ impl Tx<'_> {
         self.count_packed(member.size_bytes());
         let (_, pack) = self.pack_to_change(&moved(key, T::PACKS, member.tag))?;
         match pack.place(member.tag) {
-            Ok(place) => pack.members[place] = member,
-            Err(place) => pack.members.insert(place, member),
+            Ok(index) => pack.members[index] = member,
+            Err(index) => pack.members.insert(index, member),
         }
         Ok(())
     }
@@ -64,16 +68,16 @@ impl Tx<'_> {
     pub(crate) fn delete_packed<T: Packed>(&mut self, key: &Key) -> StoreResult<()> {
         self.count_packed(key.as_bytes().len());
         let tag = tag_of(key);
-        let (at, pack) = self.pack_to_change(&moved(key, T::PACKS, tag))?;
+        let (pack_key, pack) = self.pack_to_change(&moved(key, T::PACKS, tag))?;
         pack.members.retain(|member| member.tag != tag);
-        let first = pack.first;
-        let last = tag_of(&at);
-        if pack.members.is_empty() && last != bucket_end(last) {
-            self.pack_to_change(&moved(&at, T::PACKS, last + 1))?
-                .1
-                .first = first;
-            self.packs.changed.remove(&at);
-            self.delete(&at);
+
+        let first_tag = pack.first;
+        let last_tag = tag_of(&pack_key);
+        if pack.members.is_empty() && last_tag != bucket_end(last_tag) {
+            let (_, next_pack) = self.pack_to_change(&moved(&pack_key, T::PACKS, last_tag + 1))?;
+            next_pack.first = first_tag;
+            self.packs.changed.remove(&pack_key);
+            self.delete(&pack_key);
         }
         Ok(())
     }
@@ -85,32 +89,35 @@ impl Tx<'_> {
         after: Option<&Key>,
         limit: usize,
     ) -> StoreResult<Vec<(Key, T)>> {
-        let packs = Key::table(T::PACKS).and(&prefix.as_bytes()[1..]);
+        let packs_prefix = Key::table(T::PACKS).and(&prefix.as_bytes()[1..]);
         let mut rows = Vec::new();
         // The key of the pack that was read last, or the cursor as such a key.
-        let mut passed = after.map(|key| moved(key, T::PACKS, tag_of(key)));
+        let mut cursor = after.map(|key| moved(key, T::PACKS, tag_of(key)));
         while rows.len() < limit {
-            let Some((at, pack)) = self.pack_after(packs.as_bytes(), passed.as_ref())? else {
+            let Some((pack_key, pack)) =
+                self.pack_after(packs_prefix.as_bytes(), cursor.as_ref())?
+            else {
                 break;
             };
 
-            let passed_tag = passed
-                .as_ref()
-                .filter(|key| group_of(key) == group_of(&at))
-                .map(tag_of);
-            if passed_tag.is_none() && pack.first != bucket_start(pack.first) {
-                return Err(missing(&at));
+            // The cursor's tag only counts within its own group.
+            let cursor_tag = match &cursor {
+                Some(key) if group_of(key) == group_of(&pack_key) => Some(tag_of(key)),
+                _ => None,
+            };
+            // The first pack of a group has to cover the start of its bucket.
+            if cursor_tag.is_none() && pack.first != bucket_start(pack.first) {
+                return Err(missing(&pack_key));
             }
 
-            for member in pack
+            let unread = pack
                 .members
                 .iter()
-                .filter(|member| Some(member.tag) > passed_tag)
-                .take(limit - rows.len())
-            {
-                rows.push((moved(&at, T::TABLE, member.tag), row_of(member)?));
+                .filter(|member| cursor_tag.is_none_or(|tag| member.tag > tag));
+            for member in unread.take(limit - rows.len()) {
+                rows.push((moved(&pack_key, T::TABLE, member.tag), row_of(member)?));
             }
-            passed = Some(at);
+            cursor = Some(pack_key);
         }
         Ok(rows)
     }
@@ -125,124 +132,136 @@ impl Tx<'_> {
         Ok(found)
     }
 
-    /// Cuts, seals and writes the packs that the step changed.
+    /// Splits, seals and writes the packs that the step changed.
     pub(super) fn seal_packs(&mut self) {
-        for (at, pack) in std::mem::take(&mut self.packs.changed) {
-            let table = Table::of(at.as_bytes()).expect("a pack has a table");
-            let last = tag_of(&at);
-            if pack.members.is_empty()
-                && (pack.first, last) == (bucket_start(last), bucket_end(last))
-            {
-                self.delete(&at);
+        for (pack_key, pack) in std::mem::take(&mut self.packs.changed) {
+            let table = Table::of(pack_key.as_bytes()).expect("a pack has a table");
+            let last_tag = tag_of(&pack_key);
+            let is_only_pack =
+                pack.first == bucket_start(last_tag) && last_tag == bucket_end(last_tag);
+            if pack.members.is_empty() && is_only_pack {
+                self.delete(&pack_key);
             } else {
-                pack.cut(last, &mut |last, plain| {
-                    self.seal(&moved(&at, table, last), plain)
+                pack.cut(last_tag, &mut |last_tag, plain| {
+                    self.seal(&moved(&pack_key, table, last_tag), plain);
                 });
             }
         }
     }
 
     fn count_packed(&mut self, size_bytes: usize) {
-        self.packs.written.0 += 1;
-        self.packs.written.1 += size_bytes;
+        self.packs.written_rows += 1;
+        self.packs.written_bytes += size_bytes;
     }
 
-    fn pack_to_change(&mut self, wanted: &Key) -> StoreResult<(Key, &mut Pack)> {
-        let (at, pack) = self.pack_around(wanted)?;
+    /// Like [`Self::pack_around`], and marks the pack as changed.
+    fn pack_to_change(&mut self, target: &Key) -> StoreResult<(Key, &mut Pack)> {
+        let (pack_key, pack) = self.pack_around(target)?;
         // A pack with a second owner would be copied.
-        self.packs.read.get_mut().remove(&at);
-        let pack = self.packs.changed.entry(at.clone()).or_insert(pack);
-        Ok((at, Rc::make_mut(pack)))
+        self.packs.read.get_mut().remove(&pack_key);
+        let pack = self.packs.changed.entry(pack_key.clone()).or_insert(pack);
+        Ok((pack_key, Rc::make_mut(pack)))
     }
 
-    /// The pack that covers the tag of `wanted`, with its key. A group without packs is covered by
-    /// an empty one.
-    fn pack_around(&self, wanted: &Key) -> StoreResult<(Key, Rc<Pack>)> {
-        let group = group_of(wanted);
-        let tag = tag_of(wanted);
-        let among = |open: &ByKey| {
-            let next = open.range(wanted..).next();
-            let around = next.filter(|(at, pack)| group_of(at) == group && pack.first <= tag);
-            around.map(|(at, pack)| (at.clone(), Rc::clone(pack)))
-        };
-        if let Some(open) = among(&self.packs.changed).or_else(|| among(&self.packs.read.borrow()))
-        {
-            return Ok(open);
+    /// The pack that covers the tag of `target`, with its key.
+    fn pack_around(&self, target: &Key) -> StoreResult<(Key, Rc<Pack>)> {
+        if let Some(changed) = find_covering(&self.packs.changed, target) {
+            return Ok(changed);
+        }
+        if let Some(cached) = find_covering(&self.packs.read.borrow(), target) {
+            return Ok(cached);
         }
 
+        let (pack_key, pack) = self.load_covering_pack(target)?;
+        let mut cache = self.packs.read.borrow_mut();
+        if cache.len() == READ_MAX {
+            cache.clear();
+        }
+        cache.insert(pack_key.clone(), Rc::clone(&pack));
+        Ok((pack_key, pack))
+    }
+
+    /// Reads the committed pack that covers the tag of `target`. A group without packs is covered
+    /// by an empty one.
+    fn load_covering_pack(&self, target: &Key) -> StoreResult<(Key, Rc<Pack>)> {
+        let group = group_of(target);
+        let tag = tag_of(target);
         let table = Table::of(group).expect("a pack has a table");
-        let before = (tag != bucket_start(tag)).then(|| moved(wanted, table, tag - 1));
-        let (at, pack) = match self
+
+        // A pack's key has its last tag, so the first key at or after the tag is the right one.
+        let after = (tag != bucket_start(tag)).then(|| moved(target, table, tag - 1));
+        let found = self
             .view
-            .scan(group, before.as_ref().map(Key::as_bytes), 1)?
-            .pop()
-        {
-            Some((at, stored)) => self.open_pack(Key::from_stored(at), &stored)?,
+            .scan(group, after.as_ref().map(Key::as_bytes), 1)?
+            .pop();
+        let (pack_key, pack) = match found {
+            Some((pack_key, stored)) => self.open_pack(Key::from_stored(pack_key), &stored)?,
             None if self.view.scan(group, None, 1)?.is_empty() => {
                 let empty = Pack {
                     first: bucket_start(tag),
                     members: Vec::new(),
                 };
-                (moved(wanted, table, bucket_end(tag)), Rc::new(empty))
+                (moved(target, table, bucket_end(tag)), Rc::new(empty))
             }
-            None => return Err(missing(wanted)),
+            None => return Err(missing(target)),
         };
 
         if pack.first > tag {
-            return Err(missing(wanted));
+            return Err(missing(target));
         }
-
-        let mut read = self.packs.read.borrow_mut();
-        if read.len() == READ_MAX {
-            read.clear();
-        }
-
-        read.insert(at.clone(), Rc::clone(&pack));
-        Ok((at, pack))
+        Ok((pack_key, pack))
     }
 
-    /// The first pack under `prefix` whose key is above `passed`.
+    /// The first pack under `prefix` whose key is above `cursor`.
     fn pack_after(
         &self,
         prefix: &[u8],
-        passed: Option<&Key>,
+        cursor: Option<&Key>,
     ) -> StoreResult<Option<(Key, Rc<Pack>)>> {
-        let is_within_group = |key: &&Key| {
-            key.as_bytes().starts_with(prefix) && tag_of(key) != bucket_end(tag_of(key))
-        };
-        if let Some(passed) = passed.filter(is_within_group) {
+        // Within a group, the next pack is the one that covers the next tag.
+        if let Some(cursor) = cursor
+            && cursor.as_bytes().starts_with(prefix)
+            && tag_of(cursor) != bucket_end(tag_of(cursor))
+        {
             let table = Table::of(prefix).expect("a pack has a table");
-            return self
-                .pack_around(&moved(passed, table, tag_of(passed) + 1))
-                .map(Some);
+            let next_key = moved(cursor, table, tag_of(cursor) + 1);
+            return self.pack_around(&next_key).map(Some);
         }
 
-        let start = passed
-            .cloned()
-            .unwrap_or_else(|| Key::from_stored(prefix.to_vec()));
-        let stored = self
-            .scan_raw(&Key::from_stored(prefix.to_vec()), passed, 1)?
-            .pop();
-        let changed = self
-            .packs
-            .changed
-            .range((Bound::Excluded(start), Bound::Unbounded))
-            .next();
-        let changed = changed.filter(|(at, _)| at.as_bytes().starts_with(prefix));
+        // The next group starts with a stored pack or a changed one, whichever sorts first.
+        let prefix_key = Key::from_stored(prefix.to_vec());
+        let stored = self.scan_raw(&prefix_key, cursor, 1)?.pop();
+        let range = (
+            Bound::Excluded(cursor.unwrap_or(&prefix_key)),
+            Bound::Unbounded,
+        );
+        if let Some((pack_key, pack)) = self.packs.changed.range::<Key, _>(range).next()
+            && pack_key.as_bytes().starts_with(prefix)
+            && stored
+                .as_ref()
+                .is_none_or(|(stored_key, _)| pack_key <= stored_key)
+        {
+            return Ok(Some((pack_key.clone(), Rc::clone(pack))));
+        }
 
-        match changed.filter(|(at, _)| stored.as_ref().is_none_or(|(other, _)| *at <= other)) {
-            Some((at, pack)) => Ok(Some((at.clone(), Rc::clone(pack)))),
-            None => stored
-                .map(|(at, stored)| self.open_pack(at, &stored))
-                .transpose(),
+        match stored {
+            Some((pack_key, bytes)) => self.open_pack(pack_key, &bytes).map(Some),
+            None => Ok(None),
         }
     }
 
-    fn open_pack(&self, at: Key, stored: &[u8]) -> StoreResult<(Key, Rc<Pack>)> {
-        let pack =
-            Pack::decode(&self.open(&at, stored)?).ok_or_else(|| unreadable(at.as_bytes()))?;
-        Ok((at, Rc::new(pack)))
+    fn open_pack(&self, pack_key: Key, stored: &[u8]) -> StoreResult<(Key, Rc<Pack>)> {
+        let plain = self.open(&pack_key, stored)?;
+        let pack = Pack::decode(&plain).ok_or_else(|| unreadable(pack_key.as_bytes()))?;
+        Ok((pack_key, Rc::new(pack)))
     }
+}
+
+/// The one of these packs that covers the tag of `target`, if any does.
+fn find_covering(packs: &ByKey, target: &Key) -> Option<(Key, Rc<Pack>)> {
+    let (pack_key, pack) = packs.range(target..).next()?;
+    let is_covering = group_of(pack_key) == group_of(target) && pack.first <= tag_of(target);
+    is_covering.then(|| (pack_key.clone(), Rc::clone(pack)))
 }
 
 fn row_of<T: Packed>(member: &Member) -> StoreResult<T> {

@@ -1,6 +1,6 @@
 //! Reads of the rows under a prefix. They see the step's pending writes.
 //!
-//! A remote store is told beforehand which rows will be read, so that it needs fewer round trips.
+//! A remote store gets hints about which rows will be read, so that it needs fewer round trips.
 
 use super::{Tx, unseal};
 use crate::{
@@ -37,11 +37,12 @@ impl Tx<'_> {
             after.map(Key::as_bytes),
             limit,
         )?;
-        self.weigh(
-            rows.iter()
-                .map(|(key, stored)| key.len() + stored.len())
-                .sum(),
-        );
+        let size_bytes = rows
+            .iter()
+            .map(|(key, stored)| key.len() + stored.len())
+            .sum();
+        self.weigh(size_bytes);
+
         Ok(rows
             .into_iter()
             .map(|(key, stored)| (Key::from_stored(key), stored))
@@ -76,7 +77,8 @@ impl Tx<'_> {
         Ok(self.scan_raw(prefix, None, limit)?.len())
     }
 
-    /// The same for the rows after a key, of which a remote store sends none.
+    /// Like [`Self::count_up_to`], for the rows after a key. A remote store counts them without
+    /// sending them.
     pub(crate) fn count_after(
         &self,
         prefix: &Key,
@@ -122,7 +124,7 @@ pub(crate) fn prefixes<Id: Into<[u8; 16]>>(
     tables: impl IntoIterator<Item = impl Into<Key>>,
     ids: impl IntoIterator<Item = Id>,
 ) -> Vec<Vec<u8>> {
-    let ids = Vec::<[u8; 16]>::from_iter(ids.into_iter().map(Into::into));
+    let ids: Vec<[u8; 16]> = ids.into_iter().map(Into::into).collect();
     let mut prefixes = Vec::new();
     for table in tables.into_iter().map(Into::<Key>::into) {
         prefixes.extend(ids.iter().map(|id| [table.as_bytes(), id].concat()));

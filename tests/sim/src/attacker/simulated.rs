@@ -78,7 +78,7 @@ impl Exposed for World {
             .rows()
             .keys()
             .filter(|key| Table::of(key) == Some(Table::Grants));
-        rows.map(|key| GrantId::from_bytes(Key::from_stored(key.clone()).sixteen(16)))
+        rows.map(|key| GrantId::from_bytes(Key::from_stored(key.clone()).second_id()))
             .collect()
     }
 

@@ -34,7 +34,7 @@ fn names_of_others(world: &mut World, node: NodeId, peer: &str) -> BTreeSet<[u8;
             *other.their_log.as_bytes(),
         ]);
         let grants = tx.scan_raw(&Key::grants_of(other.id), None, 1_000).unwrap();
-        names.extend(grants.iter().map(|(key, _)| key.sixteen(16)));
+        names.extend(grants.iter().map(|(key, _)| key.second_id()));
     }
     names
 }

@@ -51,7 +51,7 @@ fn take_in<T>(
     let mut tx = Tx::new(&node.disk, &vault, &mut rng, now);
     let relationship = Relationship::named(&tx, peer).unwrap();
     let came = take(&mut tx, &relationship);
-    let written = tx.written().0;
+    let written = tx.written_key_count();
     (came, written)
 }
 
@@ -411,7 +411,7 @@ fn proofs(world: &mut World, node: NodeId) -> (allod_crypto::VerifyKey, Vec<Vec<
     let rows = tx
         .scan_raw(&Key::table(Table::ForkProofs), None, 10)
         .unwrap();
-    let logs: BTreeSet<_> = rows.iter().map(|(key, _)| key.sixteen(0)).collect();
+    let logs: BTreeSet<_> = rows.iter().map(|(key, _)| key.first_id()).collect();
     assert_eq!(
         logs,
         BTreeSet::from([*relationship.id.scope(relationship.their_log).as_bytes()])

@@ -133,10 +133,10 @@ fn of_ana<T>(world: &World, vendor: NodeId, say: impl Fn(&Relationship) -> T) ->
 fn tags(world: &World, vendor: NodeId) -> HashSet<Vec<u8>> {
     let now = hint::hour(world.wall(vendor));
     let key = of_ana(world, vendor, Relationship::hint_key);
-    let all = [false, true]
+    let all = [Role::Scanner, Role::Inviter]
         .into_iter()
-        .flat_map(|inviter| (now - 1..=now + 1).map(move |hour| (inviter, hour)));
-    all.map(|(inviter, hour)| hint::tag(&key, hour, inviter).to_vec())
+        .flat_map(|sender| (now - 1..=now + 1).map(move |hour| (sender, hour)));
+    all.map(|(sender, hour)| hint::tag(&key, hour, sender).to_vec())
         .collect()
 }
 

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use allod_crypto::Role;
 use allod_protocol::{
     model::time::Timestamp,
     peer::relationship::Relationship,
@@ -61,13 +62,13 @@ fn junk_costs_no_memory_causes_nothing_and_an_honest_hint_is_heard() {
                 2 => {
                     return hint::encode(
                         &allod_crypto::SecretKey::random(&mut chance),
-                        false,
+                        Role::Scanner,
                         now.wall,
                     );
                 }
                 // The right tag, with a proof that is made up.
                 _ => {
-                    let mut forged = hint::encode(&key, false, now.wall);
+                    let mut forged = hint::encode(&key, Role::Scanner, now.wall);
                     chance.fill_bytes(&mut forged[26..42]);
                     return forged;
                 }
@@ -97,12 +98,12 @@ fn junk_costs_no_memory_causes_nothing_and_an_honest_hint_is_heard() {
         let (effects, _) = hear(
             &mut world,
             alice,
-            hint::encode(&key, false, Timestamp::from_millis(at_ms)),
+            hint::encode(&key, Role::Scanner, Timestamp::from_millis(at_ms)),
         );
         assert!(effects.is_empty(), "{effects:?}");
     }
 
-    let honest = hint::encode(&key, false, now.wall);
+    let honest = hint::encode(&key, Role::Scanner, now.wall);
     let (effects, _) = hear(&mut world, alice, honest.clone());
     assert!(
         effects
@@ -117,7 +118,7 @@ fn junk_costs_no_memory_causes_nothing_and_an_honest_hint_is_heard() {
             let (effects, _) = hear(
                 &mut world,
                 alice,
-                hint::encode(&key, false, now.wall.after(later)),
+                hint::encode(&key, Role::Scanner, now.wall.after(later)),
             );
             assert!(effects.is_empty(), "{effects:?}");
         }

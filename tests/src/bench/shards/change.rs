@@ -47,8 +47,12 @@ pub(super) fn measure(company: &Company) {
     shard
         .seize(&shard.database().shards().expect("the server runs")[0])
         .expect("nobody else writes");
-    let sled = allod_store::open(EngineName::Sled, &dir.at("sled"), false)
-        .expect("the directory is empty");
+    let sled = allod_store::open(
+        EngineName::Sled,
+        &dir.at("sled"),
+        allod_store::IfMissing::Create,
+    )
+    .expect("the directory is empty");
     let stores: [Box<dyn Store>; 2] = [
         Box::new(PostgresStore::new(shard)),
         Box::new(Timed { store: sled, told }),

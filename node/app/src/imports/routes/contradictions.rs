@@ -44,13 +44,10 @@ pub async fn contradiction(
     }
 
     let count = records.len();
-    let step = records.len().div_ceil(COMPARED_MAX).max(1);
-    let sample =
-        (0..count).filter(|at| *at < COMPARED_MAX || at + COMPARED_MAX >= count || at % step == 0);
-    let is_most = |name: &str, one: &Compared| {
-        one.replaced >= REPLACED_MIN && one.replaced * 2 > one.known && !STAMPS.contains(&name)
-    };
-    let found = compare(api, records, sample, is_most).await?;
+    let stride = count.div_ceil(COMPARED_MAX).max(1);
+    let is_at_an_end = |index: usize| index < COMPARED_MAX || index + COMPARED_MAX >= count;
+    let sample = (0..count).filter(|index| is_at_an_end(*index) || index % stride == 0);
+    let found = compare(api, records, sample, replaces_most).await?;
 
     // An export names its records itself, so a stranger's could give a bill another bank account.
     if found.is_none() && format == Format::Allod {
@@ -58,15 +55,20 @@ pub async fn contradiction(
         let bills = records
             .iter()
             .enumerate()
-            .filter(|(_, item)| kinds.contains(&item.record.kind.as_str()));
-        return compare(api, records, bills.map(|(at, _)| at), |_, one| {
-            one.replaced > 0
-        })
-        .await;
+            .filter(|(_, item)| kinds.contains(&item.record.kind.as_str()))
+            .map(|(index, _)| index);
+        return compare(api, records, bills, |_, field| field.replaced > 0).await;
     }
     Ok(found)
 }
 
+/// Whether the file replaces most of the known values of the field with this name.
+fn replaces_most(name: &str, field: &Compared) -> bool {
+    field.replaced >= REPLACED_MIN && field.replaced * 2 > field.known && !STAMPS.contains(&name)
+}
+
+/// Imports the records at `indexes` as a dry run. Returns the refusal for the field with the most
+/// replaced values, among those for which `is_contradicted` holds.
 async fn compare(
     api: &Api,
     records: &Records,
@@ -74,11 +76,11 @@ async fn compare(
     is_contradicted: impl Fn(&str, &Compared) -> bool,
 ) -> Reply<Option<NodeRefusal>> {
     let order: Vec<Placed> = indexes
-        .filter_map(|at| Some((u32::try_from(at).ok()?, None)))
+        .filter_map(|index| Some((u32::try_from(index).ok()?, None)))
         .collect();
     let mut rest = &order[..];
     let mut so_far = ImportSoFar::default();
-    let mut all = BTreeMap::<_, Compared>::new();
+    let mut totals = BTreeMap::<_, Compared>::new();
     while !rest.is_empty() {
         let page = ImportPage {
             dry_run: true,
@@ -86,46 +88,31 @@ async fn compare(
             ..next_page(records, &mut rest, None)
         };
         let view = api.output(command::Import { page }).await?;
-        for (
-            name,
-            Compared {
-                known,
-                replaced,
-                example,
-            },
-        ) in view.compared
-        {
-            let sum = all.entry(name).or_default();
-            sum.known += known;
-            sum.replaced += replaced;
-            sum.example = sum.example.take().or(example);
+        for (name, compared) in view.compared {
+            let total = totals.entry(name).or_default();
+            total.known += compared.known;
+            total.replaced += compared.replaced;
+            total.example = total.example.take().or(compared.example);
         }
         so_far = view.so_far;
     }
 
-    let contradicted = all
+    let worst = totals
         .into_iter()
-        .filter(|(name, one)| is_contradicted(name.as_str(), one));
-    let worst = contradicted.max_by_key(|(name, one)| (one.replaced, name.as_str() == "amount"));
-    Ok(worst.and_then(
-        |(
-            field,
-            Compared {
-                known,
-                replaced,
-                example,
-            },
-        )| {
-            let short = |value: Value| value.to_string().chars().take(EXAMPLE_MAX_CHARS).collect();
-            let (now, then, field) =
-                example.map(|(now, then)| (short(now), short(then), field.to_string()))?;
-            Some(NodeRefusal::ImportContradicts {
-                changed: replaced,
-                known,
-                field,
-                now,
-                then,
-            })
-        },
-    ))
+        .filter(|(name, total)| is_contradicted(name.as_str(), total))
+        .max_by_key(|(name, total)| (total.replaced, name.as_str() == "amount"));
+    Ok(worst.and_then(|(name, total)| refusal_for(name.to_string(), total)))
+}
+
+/// The refusal that shows one of the replaced values of a field.
+fn refusal_for(field: String, compared: Compared) -> Option<NodeRefusal> {
+    let (stored, imported) = compared.example?;
+    let shorten = |value: Value| value.to_string().chars().take(EXAMPLE_MAX_CHARS).collect();
+    Some(NodeRefusal::ImportContradicts {
+        changed: compared.replaced,
+        known: compared.known,
+        field,
+        now: shorten(stored),
+        then: shorten(imported),
+    })
 }

@@ -1,8 +1,8 @@
 //! Finds the person's own card in a file that they imported with `--me`.
 
-use crate::server::Reply;
 use std::collections::BTreeSet;
 
+use crate::server::Reply;
 use allod_core::failure::NodeRefusal;
 use allod_formats::import::{Format, Records};
 use allod_protocol::{
@@ -25,11 +25,10 @@ pub(super) fn own_card(format: Format, records: &Records, known: &[FieldView]) -
     let is_own = |item: ImportItem| {
         (item.record.kind.as_str(), item.record.id.as_str()) == ("contact", "me")
     };
-    if let Some(place) = (format == Format::Allod)
-        .then(|| records.iter().position(is_own))
-        .flatten()
+    if format == Format::Allod
+        && let Some(index) = records.iter().position(is_own)
     {
-        return Ok(place);
+        return Ok(index);
     }
 
     let cards = || {
@@ -38,33 +37,24 @@ pub(super) fn own_card(format: Format, records: &Records, known: &[FieldView]) -
             .enumerate()
             .filter(|(_, item)| item.record.kind.as_str() == "contact")
     };
-    let all: Vec<usize> = cards().map(|(place, _)| place).collect();
+    let all: Vec<usize> = cards().map(|(index, _)| index).collect();
     if let [only] = all[..] {
         return Ok(only);
     }
 
-    for things in IDENTIFYING {
-        let mine: Vec<&Value> = known
-            .iter()
-            .filter(|view| {
-                view.path
-                    .rsplit('/')
-                    .next()
-                    .is_some_and(|name| is_one_of(name, things))
-            })
-            .map(|view| &view.value)
+    for group in IDENTIFYING {
+        let own_values = values_in_group(known, group);
+        let is_own_value = |(name, value): &(FieldName, Value)| {
+            is_one_of(name.as_str(), group) && own_values.contains(&value)
+        };
+        let fitting: Vec<usize> = cards()
+            .filter(|(_, card)| card.fields.iter().any(is_own_value))
+            .map(|(index, _)| index)
             .collect();
 
-        let has_mine = |(_, item): &(usize, ImportItem)| {
-            let said = |(name, value): &(FieldName, Value)| {
-                is_one_of(name.as_str(), things) && mine.contains(&value)
-            };
-            item.fields.iter().any(said)
-        };
-        let fitting: Vec<usize> = cards().filter(has_mine).map(|(place, _)| place).collect();
         match fitting[..] {
             [] => {}
-            [one] => return Ok(one),
+            [only] => return Ok(only),
             _ => {
                 return Err(NodeRefusal::SeveralOwnCards {
                     fits: names(records, &fitting),
@@ -80,21 +70,34 @@ pub(super) fn own_card(format: Format, records: &Records, known: &[FieldView]) -
     .into())
 }
 
+/// The values of those `fields` whose names are in this group.
+fn values_in_group<'f>(fields: &'f [FieldView], group: &[&str]) -> Vec<&'f Value> {
+    let mut values = Vec::new();
+    for field in fields {
+        let name = field.path.rsplit('/').next().unwrap_or_default();
+        if is_one_of(name, group) {
+            values.push(&field.value);
+        }
+    }
+    values
+}
+
 /// `phone` and `phone_2` are a phone; `phone.property` is not.
-fn is_one_of(name: &str, things: &[&str]) -> bool {
+fn is_one_of(name: &str, group: &[&str]) -> bool {
     let base = name
         .trim_end_matches(|letter: char| letter.is_ascii_digit())
         .trim_end_matches('_');
-    things.contains(&base)
+    group.contains(&base)
 }
 
-fn names(records: &Records, places: &[usize]) -> String {
-    let ids: BTreeSet<String> = places
+/// Lists the ids of the first few of these cards, for a refusal.
+fn names(records: &Records, indexes: &[usize]) -> String {
+    let ids: BTreeSet<String> = indexes
         .iter()
-        .map(|place| records.get(*place).record.id.to_string())
+        .map(|index| records.get(*index).record.id.to_string())
         .collect();
     let mut names: Vec<String> = ids.into_iter().take(NAMED_MAX).collect();
-    if places.len() > NAMED_MAX {
+    if indexes.len() > NAMED_MAX {
         names.push("…".to_owned());
     }
     names.join(", ")

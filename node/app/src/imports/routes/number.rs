@@ -34,6 +34,7 @@ pub(super) fn columns(
         .kinds()
         .iter()
         .all(|kind| kind.as_str() == "contact");
+
     let mut columns: Vec<ListColumnJson> = Vec::new();
     for (name, value) in records.iter().take(ROWS_SEEN).flat_map(|item| item.fields) {
         let example = value.to_string().chars().take(EXAMPLE_MAX_CHARS).collect();
@@ -67,18 +68,18 @@ pub(super) fn columns(
 /// `column` is a title or the field that it became.
 pub(super) async fn link(api: &Api, column: &str, records: &mut Records) -> Reply<u64> {
     // A record's own id is no column, so a column of that name is stored under another.
-    let titled = match import::field_name(column).as_str() {
+    let field_name = match import::field_name(column).as_str() {
         ID_FIELD => "source_id".to_owned(),
         // This is also the name of a title without any letter.
         "note" => String::new(),
         name => name.to_owned(),
     };
     let number_of = |fields: &[(FieldName, Value)]| {
-        let cell = [column, &titled]
-            .iter()
-            .find_map(|wanted| fields.iter().find(|one| one.0.as_str() == *wanted));
-        cell.map(|(_, value)| value.to_string().trim().to_owned())
+        let value_of = |name: &str| fields.iter().find(|(field, _)| field.as_str() == name);
+        let (_, value) = value_of(column).or_else(|| value_of(&field_name))?;
+        Some(value.to_string().trim().to_owned())
     };
+
     let numbers: Vec<String> = records
         .iter()
         .filter_map(|item| number_of(&item.fields))
@@ -112,8 +113,8 @@ pub(super) async fn link(api: &Api, column: &str, records: &mut Records) -> Repl
 async fn with_numbers(api: &Api, numbers: &[String]) -> Reply<Vec<Option<String>>> {
     // A person's home refuses even where there are no numbers.
     let mut found = api.output(WithNumbers(Vec::new())).await?;
-    for some in numbers.chunks(NUMBERS_PER_STEP) {
-        found.extend(api.output(WithNumbers(some.to_vec())).await?);
+    for batch in numbers.chunks(NUMBERS_PER_STEP) {
+        found.extend(api.output(WithNumbers(batch.to_vec())).await?);
     }
     Ok(found.into_iter().map(|id| id.map(|id| id.long())).collect())
 }

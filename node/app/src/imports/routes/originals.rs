@@ -1,4 +1,4 @@
-//! Keeps the file behind an imported document, and gives the files of an export back to their
+//! Stores the file behind an imported document, and reattaches the files of an export to their
 //! records.
 
 use allod_api::{ImportedJson, ZIP_FORMAT};
@@ -33,24 +33,19 @@ impl Writing {
         records: Records,
         bytes: &[u8],
     ) -> Reply<ImportedJson> {
-        let kept = if self.dry_run {
+        let stored = if self.dry_run {
             None
         } else {
             Some(files::put(api, &self.name, bytes).await?)
         };
-        let fingerprint = kept.as_ref().map_or_else(
-            || files::fingerprint(bytes),
-            |kept| kept.fingerprint.clone(),
-        );
+        let fingerprint = match &stored {
+            Some(stored) => stored.fingerprint.clone(),
+            None => files::fingerprint(bytes),
+        };
 
-        if api
-            .find(command::Get::new(
-                vec![Path::Record(paper::record_of(&fingerprint))],
-                None,
-            ))
-            .await?
-            .is_some()
-        {
+        let record = Path::Record(paper::record_of(&fingerprint));
+        let existing = api.find(command::Get::new(vec![record], None)).await?;
+        if existing.is_some() {
             let format = format.as_str().to_owned();
             return Ok(ImportedJson {
                 format,
@@ -62,8 +57,8 @@ impl Writing {
 
         let imported = self.write(api, format.as_str(), None, records).await?;
         // The person had removed it, or it is held back.
-        if imported.new == 0 && kept.is_some() {
-            drop(kept);
+        if imported.new == 0 && stored.is_some() {
+            drop(stored);
             files::remove_unnamed(api).await?;
         }
         Ok(imported)

@@ -6,21 +6,21 @@ use allod_formats::import::{TableMap, TableMaps, Understood};
 
 use crate::server::{Api, Reply};
 
-/// Records that an import used a map. `is_answer` means that the map came with the request instead
-/// of from memory.
+/// Records that an import used a map. `is_from_request` means that the map came with the request
+/// instead of from memory.
 pub(super) async fn remember(
     api: &Api,
     shape: String,
     table: &Understood,
-    is_answer: bool,
+    is_from_request: bool,
     import: Option<String>,
 ) -> Reply<()> {
-    if !is_answer && !table.remembered {
+    if !is_from_request && !table.remembered {
         return Ok(());
     }
 
     let home = api.home().to_owned();
-    let map = if is_answer {
+    let map = if is_from_request {
         TableMap::parse(&table.map).ok()
     } else {
         None

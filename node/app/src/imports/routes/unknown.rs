@@ -22,11 +22,11 @@ pub(super) async fn leave_out(api: &Api, records: &mut Records) -> Reply<Vec<Ski
     }
 
     let mut skipped = Vec::new();
-    let words: Vec<String> = counts.keys().cloned().collect();
-    for some in words.chunks(WORDS_PER_STEP) {
-        for (name, why) in api.output(Unusable(some.to_vec())).await? {
+    let names: Vec<String> = counts.keys().cloned().collect();
+    for batch in names.chunks(WORDS_PER_STEP) {
+        for (name, refusal) in api.output(Unusable(batch.to_vec())).await? {
             let records = counts.remove(&name).unwrap_or_default();
-            let reason = match why {
+            let reason = match refusal {
                 Refusal::AboutNotChosen { id, .. } => Reason::NotChosen { records, id },
                 Refusal::AboutSeveral { fits, .. } => Reason::SeveralPeers { records, fits },
                 _ => Reason::NoPeer { records },

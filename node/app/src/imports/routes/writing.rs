@@ -48,36 +48,35 @@ pub struct Writing {
 }
 
 impl Writing {
+    /// Writes the records, after the person's own card if there is one. Of records with the same
+    /// identity, only the newest is written.
     pub async fn write(
         self,
         api: &Api,
         format: &'static str,
-        mine: Option<ImportItem>,
+        own_card: Option<ImportItem>,
         mut records: Records,
     ) -> Reply<ImportedJson> {
-        let found = records.len();
+        let total_read = records.len();
         let records = blocking(move || {
             records.keep_newest();
             Ok(records)
         });
         let records = records.await?;
-        let superseded = (found - records.len()) as u64;
-        let mut all = ImportedView {
+        let superseded = (total_read - records.len()) as u64;
+
+        let mut total = ImportedView {
             so_far: ImportSoFar::of(self.import),
             ..ImportedView::default()
         };
 
-        if let Some(mine) = mine {
-            self.send(
-                api,
-                ImportPage {
-                    items: vec![mine],
-                    is_me: true,
-                    ..ImportPage::default()
-                },
-                &mut all,
-            )
-            .await?;
+        if let Some(own_card) = own_card {
+            let page = ImportPage {
+                items: vec![own_card],
+                is_me: true,
+                ..ImportPage::default()
+            };
+            self.send(api, page, &mut total).await?;
         }
 
         let order = plan(api, &records, self.dry_run).await?;
@@ -85,16 +84,17 @@ impl Writing {
         let mut whole_max = None;
         while !rest.is_empty() {
             let page = next_page(&records, &mut rest, whole_max);
-            let were_whole = self.send(api, page, &mut all).await?;
+            let were_whole = self.send(api, page, &mut total).await?;
             whole_max = were_whole.then_some(order.len() / IMPORT_STEPS_MIN);
         }
 
-        let give_back = move || {
+        let release_memory = move || {
             drop((records, order));
             process::give_back_memory();
         };
-        let _ = tokio::task::spawn_blocking(give_back).await;
-        if !self.dry_run && all.counts.records <= SUMMED_RECORDS_MAX {
+        let _ = tokio::task::spawn_blocking(release_memory).await;
+
+        if !self.dry_run && total.counts.records <= SUMMED_RECORDS_MAX {
             tokio::spawn(books::prepare(api.clone()));
         }
 
@@ -103,27 +103,27 @@ impl Writing {
             new,
             changed,
             unchanged,
-        } = all.counts;
-        let others = all.about_others;
+        } = total.counts;
+        let about_others = total.about_others;
         Ok(ImportedJson {
-            import: all.so_far.import.map(|import| import.long()),
+            import: total.so_far.import.map(|import| import.long()),
             format: format.to_owned(),
             records: records + superseded,
             new,
             changed,
             unchanged: unchanged + superseded,
-            stay_removed: all.stay_removed,
-            brought: convert_all(all.brought),
-            held_back: [convert_all(all.held_back), convert_all(&others)].concat(),
-            held_back_more: all.held_back_more,
-            skipped: others.into_iter().map(about_other).collect(),
+            stay_removed: total.stay_removed,
+            brought: convert_all(total.brought),
+            held_back: [convert_all(total.held_back), convert_all(&about_others)].concat(),
+            held_back_more: total.held_back_more,
+            skipped: about_others.into_iter().map(about_other).collect(),
             ..ImportedJson::default()
         })
     }
 
-    /// Imports a page, and adds its answer to `all`. Returns whether each of its records was
+    /// Imports a page, and adds its answer to `total`. Returns whether each of its records was
     /// written whole.
-    async fn send(&self, api: &Api, page: ImportPage, all: &mut ImportedView) -> Reply<bool> {
+    async fn send(&self, api: &Api, page: ImportPage, total: &mut ImportedView) -> Reply<bool> {
         let page = ImportPage {
             source: if self.name.is_empty() {
                 SOURCE.to_owned()
@@ -137,41 +137,43 @@ impl Writing {
                 Consent::Missing
             },
             is_watched: are_fields_watched(api),
-            so_far: std::mem::take(&mut all.so_far),
+            so_far: std::mem::take(&mut total.so_far),
             ..page
         };
 
-        let cut_short = |failure: Failure| match failure.id {
-            "disk-full" if all.counts.records > 0 => NodeRefusal::ImportCutShort {}.into(),
+        let explain_full_disk = |failure: Failure| match failure.id {
+            "disk-full" if total.counts.records > 0 => NodeRefusal::ImportCutShort {}.into(),
             _ => failure,
         };
         let page = api
             .output(command::Import { page })
             .await
-            .map_err(cut_short)?;
-        all.counts.records += page.counts.records;
-        all.counts.new += page.counts.new;
-        all.counts.changed += page.counts.changed;
-        all.counts.unchanged += page.counts.unchanged;
-        all.stay_removed += page.stay_removed;
-        all.brought.extend(
+            .map_err(explain_full_disk)?;
+
+        total.counts.records += page.counts.records;
+        total.counts.new += page.counts.new;
+        total.counts.changed += page.counts.changed;
+        total.counts.unchanged += page.counts.unchanged;
+        total.stay_removed += page.stay_removed;
+        total.brought.extend(
             page.brought
                 .into_iter()
-                .take(BROUGHT_MAX - all.brought.len()),
+                .take(BROUGHT_MAX - total.brought.len()),
         );
 
         hold_back(
-            &mut all.held_back,
-            &mut all.held_back_more,
+            &mut total.held_back,
+            &mut total.held_back_more,
             page.held_back,
             page.held_back_more,
         );
-        all.about_others.extend(page.about_others);
-        all.so_far = page.so_far;
+        total.about_others.extend(page.about_others);
+        total.so_far = page.so_far;
         Ok(page.written_whole == page.counts.records)
     }
 }
 
+/// The reason for skipping a row whose record is about another customer.
 fn about_other(other: AboutOtherView) -> SkippedJson {
     let record = other.record.to_string();
     let about = other.about;
@@ -181,34 +183,30 @@ fn about_other(other: AboutOtherView) -> SkippedJson {
     })
 }
 
+/// Appends the held-back changes of a page to `listed`, up to the limit. The others are counted in
+/// `unlisted`.
 pub(super) fn hold_back(
-    all: &mut Vec<HeldBackView>,
-    more: &mut u64,
+    listed: &mut Vec<HeldBackView>,
+    unlisted: &mut u64,
     page: Vec<HeldBackView>,
-    page_more: u64,
+    page_unlisted: u64,
 ) {
-    let room = HELD_BACK_MAX - all.len();
-    *more += page_more + page.len().saturating_sub(room) as u64;
-    all.extend(page.into_iter().take(room));
+    let capacity = HELD_BACK_MAX - listed.len();
+    *unlisted += page_unlisted + page.len().saturating_sub(capacity) as u64;
+    listed.extend(page.into_iter().take(capacity));
 }
 
 /// Returns the order in which the records are imported.
 async fn plan(api: &Api, records: &Records, dry_run: bool) -> Reply<Vec<Placed>> {
     if records.len() <= UNPLANNED_MAX {
-        return Ok((0..)
-            .take(records.len())
-            .map(|index| (index, None))
-            .collect());
+        let in_file_order = (0..).take(records.len()).map(|index| (index, None));
+        return Ok(in_file_order.collect());
     }
 
     let mut plan = Plan::new(dry_run);
     for start in (0..records.len()).step_by(TAGGED_MAX) {
-        plan = api
-            .output(Tagging(
-                plan,
-                records.heads(start..records.len().min(start + TAGGED_MAX)),
-            ))
-            .await?;
+        let end = records.len().min(start + TAGGED_MAX);
+        plan = api.output(Tagging(plan, records.heads(start..end))).await?;
     }
 
     plan = blocking(move || Ok(plan.sorted())).await?;
@@ -237,6 +235,7 @@ pub(super) fn next_page(
         // of each field.
         writes += item.fields.len().max(1 + item.identity.likely.len());
         size_bytes += records.size_bytes(*index as usize);
+
         let is_whole = settled.is_some() && Some(page.items.len()) < whole_max;
         let fits =
             (writes <= IMPORT_WRITES_MAX || is_whole) && size_bytes <= IMPORT_CHUNK_MAX_BYTES;

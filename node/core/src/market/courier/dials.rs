@@ -1,5 +1,5 @@
-//! Dials that try boxes beside direct addresses. The first way that answers wins, and a dial fails
-//! when all have.
+//! Dials that try boxes beside direct addresses. The first route that answers wins, and a dial
+//! fails when all have failed.
 
 use std::collections::BTreeMap;
 
@@ -40,43 +40,76 @@ struct Dial {
     is_up: bool,
 }
 
+/// The dials that are under way, by their ids.
 #[derive(Default)]
 pub struct Dials(BTreeMap<OutboundId, Dial>);
 
+/// Whether the network tries direct addresses beside the boxes.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum DirectDial {
+    Running,
+    NoAddresses,
+}
+
+impl Attempt {
+    fn new(route: Route, end: LinkEnd, now: Instant) -> Self {
+        let way = Way {
+            market: route.market.clone(),
+            own: route.reply.name(),
+            theirs: route.to,
+        };
+        Self {
+            route,
+            way,
+            end,
+            post_at: Some(now),
+            retries: 0,
+        }
+    }
+
+    fn matches(&self, way: &Way, end: LinkEnd) -> bool {
+        self.end == end && self.way == *way
+    }
+
+    /// Schedules another `Open` after this error, and returns whether it did. Only a missing box is
+    /// tried again.
+    fn schedule_retry(&mut self, error: &MarketError, now: Instant) -> bool {
+        let is_missing = matches!(
+            error,
+            MarketError::Refused {
+                code: ProblemCode::NotFound,
+                ..
+            }
+        );
+        self.post_at = match CALL_AGAIN_AFTER.get(self.retries) {
+            Some(wait) if is_missing => Some(now + *wait),
+            _ => None,
+        };
+        self.retries += 1;
+        self.post_at.is_some()
+    }
+}
+
 impl Dials {
+    /// Starts a dial. Each route comes with our end of the link that it would make.
     pub fn start(
         &mut self,
         id: OutboundId,
-        is_dialling: bool,
+        direct: DirectDial,
         routes: Vec<(Route, LinkEnd)>,
         now: Instant,
     ) {
-        let attempt = |(route, end): (Route, LinkEnd)| {
-            let way = Way {
-                market: route.market.clone(),
-                own: route.reply.name(),
-                theirs: route.to,
-            };
-            Attempt {
-                route,
-                way,
-                end,
-                post_at: Some(now),
-                retries: 0,
-            }
+        let is_dialling = direct == DirectDial::Running;
+        let dial = Dial {
+            begins: if is_dialling { now + HEAD_START } else { now },
+            attempts: routes
+                .into_iter()
+                .map(|(route, end)| Attempt::new(route, end, now))
+                .collect(),
+            is_dialling,
+            is_up: false,
         };
-        let begins = if is_dialling { now + HEAD_START } else { now };
-        let attempts = routes.into_iter().map(attempt);
-
-        self.0.insert(
-            id,
-            Dial {
-                begins,
-                attempts: attempts.collect(),
-                is_dialling,
-                is_up: false,
-            },
-        );
+        self.0.insert(id, dial);
     }
 
     /// Notes how the network's part of a dial ended. It may be a dial without boxes.
@@ -98,11 +131,11 @@ impl Dials {
 
     /// Ends the attempts of the dial that was answered, and returns it.
     pub fn answered(&mut self, way: &Way, end: LinkEnd) -> Option<OutboundId> {
-        let is_it = |attempt: &Attempt| attempt.end == end && attempt.way == *way;
-        let (id, dial) = self
-            .0
-            .iter_mut()
-            .find(|(_, dial)| dial.attempts.iter().any(is_it))?;
+        let (id, dial) = self.0.iter_mut().find(|(_, dial)| {
+            dial.attempts
+                .iter()
+                .any(|attempt| attempt.matches(way, end))
+        })?;
         dial.attempts.clear();
         dial.is_up = true;
         Some(*id)
@@ -110,42 +143,25 @@ impl Dials {
 
     /// Gives up an attempt that the other side turned away.
     pub fn refused(&mut self, way: &Way, end: LinkEnd) {
-        self.0.values_mut().for_each(|dial| {
-            dial.attempts
-                .retain(|one| one.end != end || one.way != *way)
-        });
+        for dial in self.0.values_mut() {
+            dial.attempts.retain(|attempt| !attempt.matches(way, end));
+        }
     }
 
+    /// Retries or gives up the attempt whose `Open` the market did not store.
     pub fn not_posted(&mut self, end: LinkEnd, error: &MarketError, now: Instant) {
-        let is_missing = matches!(
-            error,
-            MarketError::Refused {
-                code: ProblemCode::NotFound,
-                ..
-            }
-        );
-        let goes_on = |attempt: &mut Attempt| {
-            attempt.post_at = match CALL_AGAIN_AFTER.get(attempt.retries) {
-                Some(wait) if is_missing => Some(now + *wait),
-                _ => None,
-            };
-            attempt.retries += 1;
-            attempt.post_at.is_some()
-        };
-
-        self.0.values_mut().for_each(|dial| {
+        for dial in self.0.values_mut() {
             dial.attempts
-                .retain_mut(|one| one.end != end || goes_on(one))
-        });
+                .retain_mut(|attempt| attempt.end != end || attempt.schedule_retry(error, now));
+        }
     }
 
     /// Gives up the attempts that have begun at this market.
     pub fn lost(&mut self, market: &MarketUrl, now: Instant) {
-        let begun = self.0.values_mut().filter(|dial| dial.begins <= now);
-        begun.for_each(|dial| {
+        for dial in self.0.values_mut().filter(|dial| dial.begins <= now) {
             dial.attempts
-                .retain(|attempt| attempt.way.market.url != *market)
-        });
+                .retain(|attempt| attempt.way.market.url != *market);
+        }
     }
 
     /// Gives up the attempts that await their answer in this box, begun or not. They would open it
@@ -157,6 +173,7 @@ impl Dials {
         }
     }
 
+    /// The boxes that the attempts use.
     pub fn ways(&self) -> impl Iterator<Item = &Way> {
         self.0
             .values()
@@ -164,13 +181,13 @@ impl Dials {
             .map(|attempt| &attempt.way)
     }
 
-    /// Posts the `Open`s that are due. `lend` provides a box for the answers, and says whether it
-    /// is there yet.
+    /// Posts the `Open`s that are due. `provide_reply_box` provides a box for the answers, and
+    /// returns whether it is open yet.
     pub fn advance(
         &mut self,
         now: Instant,
         out: &mut Output,
-        mut lend: impl FnMut(&Route, &mut Way) -> bool,
+        mut provide_reply_box: impl FnMut(&Route, &mut Way) -> bool,
     ) {
         for dial in self.0.values_mut().filter(|dial| !dial.attempts.is_empty()) {
             if !out.is_due(dial.begins, now) {
@@ -180,22 +197,19 @@ impl Dials {
                 dial.attempts.clear();
             }
 
-            for Attempt {
-                route,
-                way,
-                end,
-                post_at,
-                ..
-            } in &mut dial.attempts
-            {
-                if post_at.is_some_and(|at| out.is_due(at, now)) && lend(route, way) {
-                    *post_at = None;
+            for attempt in &mut dial.attempts {
+                let is_due = attempt
+                    .post_at
+                    .is_some_and(|post_at| out.is_due(post_at, now));
+                if is_due && provide_reply_box(&attempt.route, &mut attempt.way) {
+                    attempt.post_at = None;
+                    let ends = [attempt.end, LinkEnd::NONE];
                     out.post(
-                        way,
-                        [*end, LinkEnd::NONE],
+                        &attempt.way,
+                        ends,
                         Part::Open,
                         Vec::new(),
-                        Sender::Dial(*end),
+                        Sender::Dial(attempt.end),
                     );
                 }
             }
@@ -204,12 +218,13 @@ impl Dials {
 
     /// Drops the dials that have nothing left to try, and reports those that failed.
     pub fn report(&mut self, out: &mut Output) {
-        let over = self
+        let finished = self
             .0
             .extract_if(.., |_, dial| !dial.is_dialling && dial.attempts.is_empty());
-        out.events.extend(
-            over.filter(|(_, dial)| !dial.is_up)
-                .map(|(outbound_id, _)| Event::DialFailed { outbound_id }),
-        );
+        for (outbound_id, dial) in finished {
+            if !dial.is_up {
+                out.events.push_back(Event::DialFailed { outbound_id });
+            }
+        }
     }
 }

@@ -19,13 +19,13 @@ pub const CALL_AGAIN_AFTER: [Duration; 3] = [
 /// All links through markets.
 pub const LINKS_MAX: usize = 512;
 /// Links of callers that have proved nothing yet, at one market. So one market can't take all
-/// places.
+/// slots.
 pub const STRANGERS_PER_MARKET: usize = 64;
 /// The same at the box of one peer or one invitation.
 pub const STRANGERS_PER_BOX: usize = 4;
 /// The same at a company's counter, whose box everybody knows.
 pub const STRANGERS_PER_COUNTER: usize = 32;
-/// How long a stranger keeps one of these places while others want it. A pairing takes five round
+/// How long a stranger keeps one of these slots while others want it. A pairing takes five round
 /// trips.
 pub const STRANGER_SEAT_KEPT: Duration = Duration::from_secs(5);
 /// The burst of calls at one box that are answered, and how many a second after it. Each answer

@@ -24,14 +24,16 @@ use super::{
 };
 use crate::{market::client::time_to_carry, system::Instant};
 
+/// How far a link has come.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Stage {
-    /// We answered an `Open`, which may be an old one. The engine hears of the link once a frame
-    /// names our fresh end.
+    /// We answered an `Open`, which may be an old one. The engine is notified of the link once a
+    /// frame names our fresh end.
     Offered(Serves),
+    /// The peer has not proved who it is.
     Stranger,
     Proven,
-    /// The engine has heard that it is down. It stays until its queue is posted.
+    /// The engine was notified that it is down. It stays until its queue is posted.
     Down,
 }
 
@@ -42,6 +44,7 @@ struct Incoming {
     deadline: Instant,
 }
 
+/// A link whose frames travel through two boxes at a market.
 pub struct BoxLink {
     pub number: Link,
     pub way: Way,
@@ -54,6 +57,7 @@ pub struct BoxLink {
     pub used: Instant,
     queue: VecDeque<(Part, Vec<u8>)>,
     is_posting: bool,
+    /// Our unanswered requests with their deadlines, by number.
     outgoing: BTreeMap<u64, (OutboundId, Instant)>,
     last_outgoing: u64,
     incoming: BTreeMap<Exchange, Incoming>,
@@ -86,6 +90,8 @@ impl BoxLink {
         }
     }
 
+    /// Queues a request. Returns `false` if the link is down, its window is full, or the body is
+    /// too large.
     pub fn request(
         &mut self,
         outbound_id: OutboundId,
@@ -108,10 +114,10 @@ impl BoxLink {
 
         self.last_outgoing = number;
         self.used = now;
-        let arrives = now + time_to_carry(body.len());
+        let arrives_at = now + time_to_carry(body.len());
         self.outgoing
-            .insert(number, (outbound_id, arrives + REQUEST_TIMEOUT));
-        self.doubt(arrives + DOUBT_AFTER);
+            .insert(number, (outbound_id, arrives_at + REQUEST_TIMEOUT));
+        self.doubt(arrives_at + DOUBT_AFTER);
         self.queue.push_back((part, body));
         true
     }
@@ -122,20 +128,24 @@ impl BoxLink {
 
     /// Answers a request of the peer, or refuses it.
     pub fn answer(&mut self, exchange: Exchange, body: Option<Vec<u8>>) {
-        if let Some(Incoming { number, .. }) = self.incoming.remove(&exchange) {
-            let body = body.filter(|body| body.len() <= Part::Answer(number).body_max_bytes());
-            self.queue
-                .push_back(body.map_or((Part::Refuse(number), Vec::new()), |body| {
-                    (Part::Answer(number), body)
-                }));
+        let Some(Incoming { number, .. }) = self.incoming.remove(&exchange) else {
+            return;
+        };
+
+        let answer = Part::Answer(number);
+        match body {
+            Some(body) if body.len() <= answer.body_max_bytes() => {
+                self.queue.push_back((answer, body))
+            }
+            _ => self.queue.push_back((Part::Refuse(number), Vec::new())),
         }
     }
 
-    /// Takes a frame that names both ends. A stranger's request may have `room` bytes.
+    /// Handles a frame that names both ends. A stranger's request may have `budget_bytes` bytes.
     pub fn receive(
         &mut self,
         Frame { part, body, .. }: Frame,
-        room: usize,
+        budget_bytes: usize,
         now: Instant,
         out: &mut Output,
     ) {
@@ -160,33 +170,36 @@ impl BoxLink {
         self.is_pinged = false;
         match part {
             Part::PairRequest(number) => {
-                self.requested(number, Channel::Pair, body, room, now, out)
+                self.requested(number, Channel::Pair, body, budget_bytes, now, out)
             }
             Part::SessionRequest(number) => {
-                self.requested(number, Channel::Session, body, room, now, out)
+                self.requested(number, Channel::Session, body, budget_bytes, now, out)
             }
-            Part::Answer(number) | Part::Refuse(number) => {
-                out.events.extend(self.outgoing.remove(&number).map(
-                    |(outbound_id, _)| match part {
-                        Part::Answer(_) => Event::Answered {
-                            outbound_id,
-                            bytes: body,
-                        },
-                        _ => Event::Failed { outbound_id },
-                    },
-                ));
+            Part::Answer(number) => {
+                if let Some((outbound_id, _)) = self.outgoing.remove(&number) {
+                    out.events.push_back(Event::Answered {
+                        outbound_id,
+                        bytes: body,
+                    });
+                }
+            }
+            Part::Refuse(number) => {
+                if let Some((outbound_id, _)) = self.outgoing.remove(&number) {
+                    out.events.push_back(Event::Failed { outbound_id });
+                }
             }
             Part::Ping if self.allowance.take(now) => self.post_aside(Part::Pong, out),
             Part::Ping | Part::Pong | Part::Open | Part::Opened | Part::Close => {}
         }
     }
 
+    /// Passes a request of the peer to the engine, unless it is a replay or exceeds a limit.
     fn requested(
         &mut self,
         number: u64,
         channel: Channel,
         bytes: Vec<u8>,
-        room: usize,
+        budget_bytes: usize,
         now: Instant,
         out: &mut Output,
     ) {
@@ -195,10 +208,11 @@ impl BoxLink {
         }
 
         let is_stranger = self.stage != Stage::Proven;
-        if is_stranger && !self.allowance.take(now) || self.queue.len() >= QUEUED_MAX {
+        let is_too_fast = is_stranger && !self.allowance.take(now);
+        if is_too_fast || self.queue.len() >= QUEUED_MAX {
             return self.close(out);
         }
-        if self.incoming.len() >= WINDOW || is_stranger && bytes.len() > room {
+        if self.incoming.len() >= WINDOW || (is_stranger && bytes.len() > budget_bytes) {
             return self.queue.push_back((Part::Refuse(number), Vec::new()));
         }
 
@@ -226,13 +240,14 @@ impl BoxLink {
         self.incoming.values().map(|request| request.bytes).sum()
     }
 
-    /// Pings it at this time, unless the peer is heard before.
+    /// Pings it at this time, unless a frame of the peer arrives before.
     pub fn doubt(&mut self, at: Instant) {
         if !self.is_pinged {
             self.silent_until = self.silent_until.min(at);
         }
     }
 
+    /// Handles the outcome of posting a frame. A frame that was not stored ends the link.
     pub fn posted(&mut self, is_stored: bool, out: &mut Output) {
         self.is_posting = false;
         if !is_stored {
@@ -240,7 +255,7 @@ impl BoxLink {
         }
     }
 
-    /// Ends it, and tells the peer after all that is queued.
+    /// Ends it, and notifies the peer after all that is queued.
     pub fn close(&mut self, out: &mut Output) {
         if matches!(self.stage, Stage::Stranger | Stage::Proven) {
             self.queue.push_back((Part::Close, Vec::new()));
@@ -255,16 +270,15 @@ impl BoxLink {
     }
 
     fn go_down(&mut self, out: &mut Output) {
-        if matches!(
-            std::mem::replace(&mut self.stage, Stage::Down),
-            Stage::Stranger | Stage::Proven
-        ) {
+        if matches!(self.stage, Stage::Stranger | Stage::Proven) {
             out.events.push_back(Event::LinkDown { link: self.number });
         }
+        self.stage = Stage::Down;
+
         self.incoming.clear();
-        let unanswered = std::mem::take(&mut self.outgoing).into_values();
-        out.events
-            .extend(unanswered.map(|(outbound_id, _)| Event::Failed { outbound_id }));
+        for (outbound_id, _) in std::mem::take(&mut self.outgoing).into_values() {
+            out.events.push_back(Event::Failed { outbound_id });
+        }
     }
 
     /// Does what is due, and posts the next frame. Returns whether the link is still needed.
@@ -285,6 +299,8 @@ impl BoxLink {
         self.stage != Stage::Down || self.is_posting
     }
 
+    /// Drops expired requests of the peer, pings a silent peer, and closes the link if an answer or
+    /// a pong is overdue.
     fn watch(&mut self, now: Instant, out: &mut Output) {
         self.incoming
             .retain(|_, request| !out.is_due(request.deadline, now));
@@ -293,17 +309,18 @@ impl BoxLink {
             .values()
             .any(|(_, deadline)| out.is_due(*deadline, now));
         let is_silent = out.is_due(self.silent_until, now);
-        if is_overdue || is_silent && self.is_pinged {
+
+        if is_overdue || (is_silent && self.is_pinged) {
             self.close(out);
         } else if is_silent {
             self.silent_until = now + PING_TIMEOUT;
             self.is_pinged = true;
-            out.is_due(self.silent_until, now);
+            out.wake_at(self.silent_until);
             self.post_aside(Part::Ping, out);
         }
     }
 
-    /// Posts a frame that need not wait behind a long one.
+    /// Posts a frame at once, so that it need not wait behind a long one.
     pub fn post_aside(&self, part: Part, out: &mut Output) {
         out.post(&self.way, self.ends, part, Vec::new(), Sender::Nobody);
     }
@@ -318,6 +335,7 @@ struct Seen {
 }
 
 impl Seen {
+    /// Marks a number as seen, and returns whether it was new.
     fn is_new(&mut self, number: u64) -> bool {
         let shifted = |bits: u64, by: u64| {
             u32::try_from(by)

@@ -3,7 +3,10 @@
 use std::collections::BTreeMap;
 
 use allod_protocol::{
-    model::id::{Exchange, Link},
+    model::{
+        id::{Exchange, Link},
+        market::MarketUrl,
+    },
     step::{effect::Serves, event::Event},
     wire::frame::{Frame, LinkEnd, Part},
 };
@@ -18,10 +21,12 @@ use super::{
 };
 use crate::system::Instant;
 
+/// All links through markets, by their ids.
 #[derive(Default)]
 pub struct Links(pub BTreeMap<Link, BoxLink>);
 
 impl Links {
+    /// Carries out a command of the engine.
     pub fn command(&mut self, command: LinkCommand, now: Instant, out: &mut Output) {
         match command {
             LinkCommand::Request {
@@ -40,19 +45,17 @@ impl Links {
             }
             LinkCommand::Answer { exchange, bytes } => self.answer(exchange, Some(bytes)),
             LinkCommand::Refuse { exchange } => self.answer(exchange, None),
-            LinkCommand::Close { link } => self
-                .0
-                .get_mut(&link)
-                .into_iter()
-                .for_each(|link| link.close(out)),
+            LinkCommand::Close { link } => {
+                if let Some(link) = self.0.get_mut(&link) {
+                    link.close(out);
+                }
+            }
             LinkCommand::Protect { link } => {
-                let stranger = self
-                    .0
-                    .get_mut(&link)
-                    .filter(|link| link.stage == Stage::Stranger);
-                stranger
-                    .into_iter()
-                    .for_each(|link| link.stage = Stage::Proven);
+                if let Some(link) = self.0.get_mut(&link)
+                    && link.stage == Stage::Stranger
+                {
+                    link.stage = Stage::Proven;
+                }
             }
         }
     }
@@ -72,27 +75,26 @@ impl Links {
         now: Instant,
         out: &mut Output,
     ) -> Option<Frame> {
-        let is_its = |link: &&BoxLink| link.ends == [frame.to, frame.from] && link.way == *way;
-        let Some(number) = self.0.values().find(is_its).map(|link| link.number) else {
+        let is_addressed =
+            |link: &&BoxLink| link.ends == [frame.to, frame.from] && link.way == *way;
+        let Some(number) = self.0.values().find(is_addressed).map(|link| link.number) else {
             return Some(frame);
         };
 
-        let held: usize = self
+        let strangers_bytes: usize = self
             .0
             .values()
             .filter(|link| link.stage != Stage::Proven)
             .map(BoxLink::held_bytes)
             .sum();
-        self.0.get_mut(&number)?.receive(
-            frame,
-            STRANGER_BUDGET_BYTES.saturating_sub(held),
-            now,
-            out,
-        );
+        let budget_bytes = STRANGER_BUDGET_BYTES.saturating_sub(strangers_bytes);
+        self.0
+            .get_mut(&number)?
+            .receive(frame, budget_bytes, now, out);
         None
     }
 
-    /// Answers an `Open` with our fresh end, and returns whether there was room.
+    /// Answers an `Open` with our fresh end, and returns whether the limits allowed it.
     pub fn offer(
         &mut self,
         way: &Way,
@@ -101,11 +103,12 @@ impl Links {
         now: Instant,
         out: &mut Output,
     ) -> bool {
-        if self
+        let [_, their_end] = ends;
+        let is_repeated = self
             .0
             .values()
-            .any(|link| link.ends[1] == ends[1] && link.way == *way)
-        {
+            .any(|link| link.ends[1] == their_end && link.way == *way);
+        if is_repeated {
             return true;
         }
 
@@ -114,7 +117,7 @@ impl Links {
         } else {
             STRANGERS_PER_BOX
         };
-        let has_room = self.make_room(per_box, |other| other.own == way.own, now, out)
+        let has_capacity = self.make_room(per_box, |other| other.own == way.own, now, out)
             && self.make_room(
                 STRANGERS_PER_MARKET,
                 |other| other.market == way.market,
@@ -123,42 +126,42 @@ impl Links {
             )
             && self.has_room();
 
-        if has_room {
+        if has_capacity {
             let link = BoxLink::new(way.clone(), ends, Stage::Offered(serves), now, out);
             link.post_aside(Part::Opened, out);
             self.0.insert(link.number, link);
         }
-        has_room
+        has_capacity
     }
 
-    /// Makes sure that fewer than `most` strangers called us on these ways. The oldest offer goes
-    /// first, since its `Open` may be stale, and then the oldest link that has had its time to pair
-    /// or to greet.
+    /// Evicts a stranger if `limit` of them called us through the boxes that `is_counted` selects,
+    /// and returns whether there is a free slot then. The oldest offer goes first, since its `Open`
+    /// may be stale, and then the oldest link that has had its time to pair or to greet.
     fn make_room(
         &mut self,
-        most: usize,
-        counts: impl Fn(&Way) -> bool,
+        limit: usize,
+        is_counted: impl Fn(&Way) -> bool,
         now: Instant,
         out: &mut Output,
     ) -> bool {
-        let is_stranger =
-            |link: &&BoxLink| !link.is_caller && link.stage != Stage::Proven && counts(&link.way);
+        let is_stranger = |link: &&BoxLink| {
+            !link.is_caller && link.stage != Stage::Proven && is_counted(&link.way)
+        };
         let strangers = || self.0.values().filter(is_stranger);
-        if strangers().count() < most {
+        if strangers().count() < limit {
             return true;
         }
 
         let offer = strangers().find(|link| matches!(link.stage, Stage::Offered(_)));
         let oldest =
             offer.or_else(|| strangers().find(|link| now >= link.since + STRANGER_SEAT_KEPT));
-        let Some(mut link) = oldest
-            .map(|link| link.number)
-            .and_then(|number| self.0.remove(&number))
-        else {
+        let Some(number) = oldest.map(|link| link.number) else {
             return false;
         };
 
-        link.cut(out);
+        if let Some(mut link) = self.0.remove(&number) {
+            link.cut(out);
+        }
         true
     }
 
@@ -166,8 +169,15 @@ impl Links {
         self.0.len() < LINKS_MAX
     }
 
-    /// The links whose way this picks.
-    pub fn on(&mut self, picks: impl Fn(&Way) -> bool) -> impl Iterator<Item = &mut BoxLink> {
-        self.0.values_mut().filter(move |link| picks(&link.way))
+    /// The links whose boxes match a predicate.
+    pub fn on(&mut self, predicate: impl Fn(&Way) -> bool) -> impl Iterator<Item = &mut BoxLink> {
+        self.0.values_mut().filter(move |link| predicate(&link.way))
+    }
+
+    /// Ends the links through a market without another frame.
+    pub fn abort_at(&mut self, market: &MarketUrl, out: &mut Output) {
+        for link in self.on(|way| way.market.url == *market) {
+            link.cut(out);
+        }
     }
 }

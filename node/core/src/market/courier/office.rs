@@ -26,17 +26,21 @@ use allod_protocol::{
 use rand_core::CryptoRng;
 
 use super::{
-    dials::Dials,
+    dials::{Dials, DirectDial},
     limits::{EVENTS_WAITING, ITEMS_MAX},
     link::{BoxLink, Stage},
     links::Links,
     place::{Lost, Place},
     work::{Call, Order, Outcome, Output, Sender, Way},
 };
-use crate::{market::client::MarketError, system::Instant};
+use crate::{
+    market::{client::MarketError, json::Mail},
+    system::Instant,
+};
 
 const SLEEP_MAX: Duration = Duration::from_secs(3_600);
 
+/// The courier's state machine.
 pub struct Office {
     pub out: Output,
     places: BTreeMap<MarketUrl, Place>,
@@ -79,16 +83,19 @@ impl Office {
         }
     }
 
+    /// Handles an order of the engine's thread.
     pub fn order(&mut self, order: Order, now: Instant) {
         match order {
             Order::Errand(errand) => self.errand(errand, now),
             Order::Command(command) => self.links.command(command, now, &mut self.out),
             Order::Dialled { outbound_id, is_up } => self.dials.dialled(outbound_id, is_up, now),
             Order::NetworkChanged => {
-                self.places
-                    .values_mut()
-                    .for_each(|place| place.start_over(now, &mut self.out));
-                self.links.on(|_| true).for_each(|link| link.doubt(now));
+                for place in self.places.values_mut() {
+                    place.start_over(now, &mut self.out);
+                }
+                for link in self.links.0.values_mut() {
+                    link.doubt(now);
+                }
             }
         }
     }
@@ -104,66 +111,78 @@ impl Office {
                     .into_iter()
                     .map(|route| (route, self.fresh_end()))
                     .collect();
-                self.dials
-                    .start(outbound_id, !addresses.is_empty(), routes, now);
+                let direct = if addresses.is_empty() {
+                    DirectDial::NoAddresses
+                } else {
+                    DirectDial::Running
+                };
+                self.dials.start(outbound_id, direct, routes, now);
             }
-            Errand::Open(OwnBox {
-                market,
-                secret,
-                serves,
-            }) => {
-                let place = place(&mut self.places, &market, now);
-                if place.access != market {
-                    // Nothing more may go the old way, which may be the one without a proxy.
-                    self.links
-                        .on(|way| way.market.url == market.url)
-                        .for_each(|link| link.cut(&mut self.out));
-                    self.dials.lost(&market.url, now);
-                    place.access = market;
-                    place.start_over(now, &mut self.out);
-                }
-                place.open(&secret, serves, now, &mut self.out);
-            }
+            Errand::Open(own_box) => self.open_box(own_box, now),
             Errand::Close(OwnBox { market, secret, .. }) => {
                 self.dials.box_closed(&market.url, secret.name());
                 place(&mut self.places, &market, now).close(&secret, now);
             }
             Errand::Keep {
-                outbound_id, boxes, ..
-            } if boxes.is_empty() => {
-                self.out.events.push_back(Event::Failed { outbound_id });
-            }
-            Errand::Keep {
                 outbound_id,
                 boxes,
                 post,
-            } => {
-                self.keeping.insert(outbound_id, boxes.len());
-                let slot = if let Ok(Post::Kept { slot, .. }) = Post::read(&post) {
-                    Some(slot)
-                } else {
-                    None
-                };
-                for (market, to) in boxes {
-                    let is_replaced = |older: &mut Upload| {
-                        older.is_for(&market.url, to)
-                            && older.slot == slot
-                            && older.waiting.is_some()
-                    };
-                    for older in Vec::from_iter(self.uploads.extract_if(.., is_replaced)) {
-                        self.kept(older.outbound_id, false);
-                    }
+            } => self.queue_kept_post(outbound_id, boxes, &post),
+        }
+    }
 
-                    self.uploads.push(Upload {
-                        outbound_id,
-                        market: market.clone(),
-                        to,
-                        slot,
-                        waiting: Some(post.clone()),
-                    });
-                    self.upload(&market.url, to);
-                }
+    fn open_box(&mut self, own_box: OwnBox, now: Instant) {
+        let OwnBox {
+            market,
+            secret,
+            serves,
+        } = own_box;
+        let state = place(&mut self.places, &market, now);
+        if state.access != market {
+            // Nothing more may take the old route, which may be the one without a proxy.
+            self.links.abort_at(&market.url, &mut self.out);
+            self.dials.lost(&market.url, now);
+            state.access = market;
+            state.start_over(now, &mut self.out);
+        }
+        state.open(&secret, serves, now, &mut self.out);
+    }
+
+    /// Queues a kept post for each of these boxes. It replaces an unsent one for the same slot.
+    fn queue_kept_post(
+        &mut self,
+        outbound_id: OutboundId,
+        boxes: Vec<(MarketAccess, BoxName)>,
+        post: &[u8],
+    ) {
+        if boxes.is_empty() {
+            self.out.events.push_back(Event::Failed { outbound_id });
+            return;
+        }
+
+        self.keeping.insert(outbound_id, boxes.len());
+        let slot = match Post::read(post) {
+            Ok(Post::Kept { slot, .. }) => Some(slot),
+            _ => None,
+        };
+
+        for (market, to) in boxes {
+            let is_replaced = |older: &mut Upload| {
+                older.is_for(&market.url, to) && older.slot == slot && older.waiting.is_some()
+            };
+            let replaced: Vec<Upload> = self.uploads.extract_if(.., is_replaced).collect();
+            for older in replaced {
+                self.count_failed_upload(older.outbound_id);
             }
+
+            self.uploads.push(Upload {
+                outbound_id,
+                market: market.clone(),
+                to,
+                slot,
+                waiting: Some(post.to_vec()),
+            });
+            self.upload(&market.url, to);
         }
     }
 
@@ -182,45 +201,66 @@ impl Office {
         }
     }
 
-    /// Tells the engine of the first market that stored a kept post, or that none did.
-    fn kept(&mut self, outbound_id: OutboundId, is_stored: bool) {
-        match self.keeping.remove(&outbound_id) {
-            None => {}
-            Some(_) if is_stored => self.out.events.push_back(Event::Stored { outbound_id }),
-            Some(1) => self.out.events.push_back(Event::Failed { outbound_id }),
-            Some(left) => self.keeping.extend([(outbound_id, left - 1)]),
+    /// Notifies the engine if this is the first market that stored the kept post.
+    fn count_stored_upload(&mut self, outbound_id: OutboundId) {
+        if self.keeping.remove(&outbound_id).is_some() {
+            self.out.events.push_back(Event::Stored { outbound_id });
         }
     }
 
-    pub fn outcome(&mut self, market: &MarketUrl, outcome: Outcome, now: Instant) {
-        match (outcome, self.places.get_mut(market)) {
-            (Outcome::Posted { sender, posted }, _) => self.posted(market, sender, &posted, now),
-            (Outcome::Opened { name, opened }, Some(place)) => {
-                place.opened(name, &opened, now, &mut self.out)
+    /// Notifies the engine if this was the last market that could have stored the kept post.
+    fn count_failed_upload(&mut self, outbound_id: OutboundId) {
+        match self.keeping.remove(&outbound_id) {
+            None => {}
+            Some(1) => self.out.events.push_back(Event::Failed { outbound_id }),
+            Some(remaining) => {
+                self.keeping.insert(outbound_id, remaining - 1);
             }
-            (Outcome::Read { number, mail }, Some(place)) => {
-                match place.was_read(number, mail, now, &mut self.out) {
-                    Ok(pages) => {
-                        let items = pages
-                            .iter()
-                            .flat_map(|(name, items)| items.iter().map(move |item| (*name, item)));
-                        for (name, post) in items
-                            .take(ITEMS_MAX)
-                            .filter_map(|(name, item)| Some((name, item.bytes()?)))
-                        {
-                            self.collected(market, name, post, now);
-                        }
-                    }
-                    Err(Lost) => {
-                        tracing::debug!("a market does not answer");
-                        self.links
-                            .on(|way| way.market.url == *market)
-                            .for_each(|link| link.cut(&mut self.out));
-                        self.dials.lost(market, now);
-                    }
+        }
+    }
+
+    /// Handles the outcome of a call to a market.
+    pub fn outcome(&mut self, market: &MarketUrl, outcome: Outcome, now: Instant) {
+        match outcome {
+            Outcome::Posted { sender, posted } => self.posted(market, sender, &posted, now),
+            Outcome::Opened { name, opened } => {
+                if let Some(state) = self.places.get_mut(market) {
+                    state.opened(name, &opened, now, &mut self.out);
                 }
             }
-            (Outcome::Closed, _) | (_, None) => {}
+            Outcome::Read { number, mail } => self.on_read(market, number, mail, now),
+            Outcome::Closed => {}
+        }
+    }
+
+    fn on_read(
+        &mut self,
+        market: &MarketUrl,
+        number: u64,
+        mail: Result<Mail, MarketError>,
+        now: Instant,
+    ) {
+        let Some(state) = self.places.get_mut(market) else {
+            return;
+        };
+
+        let pages = match state.was_read(number, mail, now, &mut self.out) {
+            Ok(pages) => pages,
+            Err(Lost) => {
+                tracing::debug!("a market does not answer");
+                self.links.abort_at(market, &mut self.out);
+                self.dials.lost(market, now);
+                return;
+            }
+        };
+
+        let items = pages
+            .iter()
+            .flat_map(|(name, items)| items.iter().map(move |item| (*name, item)));
+        for (name, item) in items.take(ITEMS_MAX) {
+            if let Some(post) = item.bytes() {
+                self.collected(market, name, post, now);
+            }
         }
     }
 
@@ -228,40 +268,51 @@ impl Office {
         &mut self,
         market: &MarketUrl,
         sender: Sender,
-        posted: &Result<(), MarketError>,
+        result: &Result<(), MarketError>,
         now: Instant,
     ) {
-        match (sender, posted) {
-            (Sender::Link(link), _) => {
-                self.links
-                    .0
-                    .get_mut(&link)
-                    .into_iter()
-                    .for_each(|link| link.posted(posted.is_ok(), &mut self.out));
-            }
-            (Sender::Dial(end), Err(error)) => self.dials.not_posted(end, error, now),
-            (Sender::Keep(outbound_id), _) => {
-                self.kept(outbound_id, posted.is_ok());
-                let is_this = |upload: &Upload| {
-                    upload.outbound_id == outbound_id && upload.market.url == *market
-                };
-                if let Some(index) = self.uploads.iter().position(is_this) {
-                    let done = self.uploads.remove(index);
-                    self.upload(market, done.to);
+        match sender {
+            Sender::Link(link) => {
+                if let Some(link) = self.links.0.get_mut(&link) {
+                    link.posted(result.is_ok(), &mut self.out);
                 }
             }
-            (Sender::Dial(_) | Sender::Nobody, _) => {}
+            Sender::Dial(end) => {
+                if let Err(error) = result {
+                    self.dials.not_posted(end, error, now);
+                }
+            }
+            Sender::Keep(outbound_id) => {
+                match result {
+                    Ok(()) => self.count_stored_upload(outbound_id),
+                    Err(_) => self.count_failed_upload(outbound_id),
+                }
+                self.finish_upload(market, outbound_id);
+            }
+            Sender::Nobody => {}
         }
     }
 
+    /// Removes an upload whose call has ended, and starts the next one for its box.
+    fn finish_upload(&mut self, market: &MarketUrl, outbound_id: OutboundId) {
+        let position = self
+            .uploads
+            .iter()
+            .position(|upload| upload.outbound_id == outbound_id && upload.market.url == *market);
+        if let Some(index) = position {
+            let finished = self.uploads.remove(index);
+            self.upload(market, finished.to);
+        }
+    }
+
+    /// Handles a post that was found in one of our boxes.
     fn collected(&mut self, market: &MarketUrl, own: BoxName, post: Vec<u8>, now: Instant) {
-        let Some(place) = self.places.get(market) else {
+        let Some(state) = self.places.get(market) else {
             return;
         };
-        match (
-            Post::read(&post),
-            place.boxes.get(&own).and_then(|mailbox| mailbox.serves),
-        ) {
+
+        let serves = state.boxes.get(&own).and_then(|mailbox| mailbox.serves);
+        match (Post::read(&post), serves) {
             (Ok(Post::Kept { .. }), Some(Serves::Peer(peer))) => {
                 self.out.events.push_back(Event::Collected { peer, post });
             }
@@ -276,7 +327,7 @@ impl Office {
                 };
 
                 let way = Way {
-                    market: place.access.clone(),
+                    market: state.access.clone(),
                     own,
                     theirs: frame.reply,
                 };
@@ -288,8 +339,9 @@ impl Office {
         }
     }
 
-    /// Takes a frame that belongs to no link: a call, the answer to one of ours, or a leftover.
+    /// Handles a frame that belongs to no link: a call, the answer to one of ours, or a leftover.
     fn without_link(&mut self, way: &Way, frame: &Frame, serves: Option<Serves>, now: Instant) {
+        let ends = [frame.to, frame.from];
         if frame.part == Part::Close {
             return self.dials.refused(way, frame.to);
         }
@@ -298,13 +350,7 @@ impl Office {
             && self.links.has_room()
             && let Some(outbound_id) = self.dials.answered(way, frame.to)
         {
-            let link = BoxLink::new(
-                way.clone(),
-                [frame.to, frame.from],
-                Stage::Stranger,
-                now,
-                &mut self.out,
-            );
+            let link = BoxLink::new(way.clone(), ends, Stage::Stranger, now, &mut self.out);
             self.out.events.push_back(Event::LinkUp {
                 link: link.number,
                 outbound_id: Some(outbound_id),
@@ -313,35 +359,34 @@ impl Office {
             return;
         }
 
-        let mailbox = self
-            .places
-            .get_mut(&way.market.url)
-            .and_then(|place| place.boxes.get_mut(&way.own));
-        let bucket = mailbox.map(|mailbox| {
-            if frame.part == Part::Open {
-                &mut mailbox.calls
-            } else {
-                &mut mailbox.strays
-            }
-        });
-        if !bucket.is_some_and(|bucket| bucket.take(now)) {
+        if !self.take_reply_token(way, frame.part, now) {
             return;
         }
 
-        let ends = [self.fresh_end(), frame.from];
-        let called = if frame.part == Part::Open {
-            serves
-        } else {
-            None
+        let offered_ends = [self.fresh_end(), frame.from];
+        let is_accepted = frame.part == Part::Open
+            && serves.is_some_and(|serves| {
+                self.links
+                    .offer(way, offered_ends, serves, now, &mut self.out)
+            });
+        if !is_accepted {
+            self.out
+                .post(way, ends, Part::Close, Vec::new(), Sender::Nobody);
+        }
+    }
+
+    /// Counts a frame without a link against the rate limit of our box, and returns whether it may
+    /// be answered.
+    fn take_reply_token(&mut self, way: &Way, part: Part, now: Instant) -> bool {
+        let state = self.places.get_mut(&way.market.url);
+        let Some(mailbox) = state.and_then(|state| state.boxes.get_mut(&way.own)) else {
+            return false;
         };
-        if !called.is_some_and(|serves| self.links.offer(way, ends, serves, now, &mut self.out)) {
-            self.out.post(
-                way,
-                [frame.to, frame.from],
-                Part::Close,
-                Vec::new(),
-                Sender::Nobody,
-            );
+
+        if part == Part::Open {
+            mailbox.calls.take(now)
+        } else {
+            mailbox.strays.take(now)
         }
     }
 
@@ -355,30 +400,32 @@ impl Office {
             ..
         } = self;
         dials.advance(now, out, |route, way| {
-            let place = place(places, &route.market, now);
-            way.market = place.access.clone();
-            place.lend(&route.reply, now)
+            let state = place(places, &route.market, now);
+            way.market = state.access.clone();
+            state.lend(&route.reply, now)
         });
 
         // A link that ends frees its box, and a box that goes ends its links.
         links.0.retain(|_, link| link.advance(now, out));
         let ways = links.0.values().map(|link| &link.way).chain(dials.ways());
         let used: HashSet<_> = ways.map(|way| way.own).collect();
-        for place in places.values_mut() {
-            let spent = place.sweep(&used, now, out);
-            links
-                .on(|way| way.market == place.access && spent.contains(&way.own))
-                .for_each(|link| link.close(out));
-            place.open_missing(now, out);
+        for state in places.values_mut() {
+            let closed = state.sweep(&used, now, out);
+            for link in links.on(|way| way.market == state.access && closed.contains(&way.own)) {
+                link.close(out);
+            }
+
+            state.open_missing(now, out);
             if out.events.len() < EVENTS_WAITING {
-                place.read(now, out);
+                state.read(now, out);
             }
         }
 
         links.0.retain(|_, link| link.advance(now, out));
-        places.retain(|_, place| !place.boxes.is_empty());
-        // A failed dial lets the engine serve lent values, which a kept post may have taken back.
-        if !places.values().any(|place| place.is_collecting(now, out)) {
+        places.retain(|_, state| !state.boxes.is_empty());
+
+        // A failed dial lets the engine serve lent values, which an unread kept post may revoke.
+        if !places.values().any(|state| state.is_collecting(now, out)) {
             dials.report(out);
         }
         out.wake.take().unwrap_or(now + SLEEP_MAX)
@@ -387,12 +434,12 @@ impl Office {
     /// Ends every link, dial and read. Only the last posts remain.
     pub fn leave(&mut self) {
         self.dials = Dials::default();
-        self.links
-            .on(|_| true)
-            .for_each(|link| link.close(&mut self.out));
-        std::mem::take(&mut self.places)
-            .into_values()
-            .for_each(|place| place.leave(&mut self.out));
+        for link in self.links.0.values_mut() {
+            link.close(&mut self.out);
+        }
+        for state in std::mem::take(&mut self.places).into_values() {
+            state.leave(&mut self.out);
+        }
     }
 
     fn fresh_end(&mut self) -> LinkEnd {
@@ -402,12 +449,13 @@ impl Office {
     }
 }
 
+/// The state of a market, which is created if there is none.
 fn place<'a>(
-    places: &'a mut BTreeMap<MarketUrl, Place>,
+    markets: &'a mut BTreeMap<MarketUrl, Place>,
     market: &MarketAccess,
     now: Instant,
 ) -> &'a mut Place {
-    places
+    markets
         .entry(market.url.clone())
         .or_insert_with(|| Place::new(market.clone(), now))
 }

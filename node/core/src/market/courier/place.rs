@@ -1,7 +1,7 @@
 //! Our boxes at one market, and the reads that watch them.
 //!
-//! A box is first read without waiting, which shows whether it is there and costs no allowance. A
-//! missing one is opened. All that are there then share one waiting read, or one for each thousand.
+//! A box is first read without waiting, which shows whether it is open and costs no allowance. A
+//! missing one is opened. All open ones then share one waiting read, or one for each thousand.
 
 use std::{
     collections::{BTreeMap, HashSet},
@@ -30,6 +30,7 @@ use crate::{
     system::Instant,
 };
 
+/// What is known about a box at its market.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum State {
     Unknown,
@@ -38,16 +39,20 @@ enum State {
     There,
 }
 
+/// One of our boxes.
 pub struct Mailbox {
     secret: BoxSecret,
     /// Without it the box takes no calls, and lasts only while a dial or a link uses it.
     pub serves: Option<Serves>,
+    /// Limits the answers to `Open` frames.
     pub calls: Bucket,
+    /// Limits the answers to other frames that belong to no link.
     pub strays: Bucket,
     state: State,
     cursor: Option<String>,
     /// The number of the read that has it now.
     read: Option<u64>,
+    /// When it may be opened again.
     open_at: Instant,
     /// When it goes even if links use it.
     closes: Option<Instant>,
@@ -58,21 +63,32 @@ pub struct Mailbox {
     awaited: Option<Instant>,
 }
 
+/// A read that is under way.
 struct Read {
     boxes: usize,
     began: Instant,
-    waits: bool,
+    mode: ReadMode,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum ReadMode {
+    /// The market answers at once, which shows whether the boxes are open.
+    Probe,
+    /// The market holds its answer back until a box has an item.
+    LongPoll,
 }
 
 /// The market failed twice in a row.
 pub struct Lost;
 
+/// Our boxes at one market.
 pub struct Place {
     pub access: MarketAccess,
     pub boxes: BTreeMap<BoxName, Mailbox>,
     reads: BTreeMap<u64, Read>,
     /// Reads that failed in a row.
     failures: u32,
+    /// The earliest times for the next read, the next opening and the next interruption of a read.
     read_at: Instant,
     open_at: Instant,
     interrupt_at: Instant,
@@ -81,21 +97,19 @@ pub struct Place {
 
 impl Place {
     pub fn new(access: MarketAccess, now: Instant) -> Self {
-        let boxes = BTreeMap::new();
-        let reads = BTreeMap::new();
-        let pace = Bucket::full(READS_RATE, now);
         Self {
             access,
-            boxes,
-            reads,
+            boxes: BTreeMap::new(),
+            reads: BTreeMap::new(),
             failures: 0,
             read_at: now,
             open_at: now,
             interrupt_at: now,
-            pace,
+            pace: Bucket::full(READS_RATE, now),
         }
     }
 
+    /// Starts watching a box that takes calls and kept posts for `serves`.
     pub fn open(&mut self, secret: &BoxSecret, serves: Serves, now: Instant, out: &mut Output) {
         let mailbox = self.mailbox(secret, now);
         if mailbox.serves.replace(serves).is_none() {
@@ -109,6 +123,7 @@ impl Place {
         }
     }
 
+    /// Stops serving a box. It is closed once its links have ended, or after [`CLOSING`].
     pub fn close(&mut self, secret: &BoxSecret, now: Instant) {
         let mailbox = self.mailbox(secret, now);
         mailbox.serves = None;
@@ -116,7 +131,7 @@ impl Place {
         mailbox.is_disposable = true;
     }
 
-    /// Provides a box for the answers to a dial, and returns whether it is there yet.
+    /// Provides a box for the answers to a dial, and returns whether it is open yet.
     pub fn lend(&mut self, secret: &BoxSecret, now: Instant) -> bool {
         self.read_at = self.read_at.min(now + PAUSE_MIN);
         self.mailbox(secret, now).state == State::There
@@ -125,21 +140,21 @@ impl Place {
     /// Reads everything anew, over new connections.
     pub fn start_over(&mut self, now: Instant, out: &mut Output) {
         self.interrupt(|_| true, out);
-        self.boxes
-            .values_mut()
-            .for_each(|mailbox| mailbox.state = State::Unknown);
+        for mailbox in self.boxes.values_mut() {
+            mailbox.state = State::Unknown;
+        }
         self.read_at = now;
     }
 
     /// Stops reading, and closes the boxes that nobody will need again.
     pub fn leave(mut self, out: &mut Output) {
         self.interrupt(|_| true, out);
-        let spent = self
-            .boxes
-            .into_values()
-            .filter(|mailbox| mailbox.serves.is_none() && mailbox.is_disposable);
-        out.calls
-            .extend(spent.map(|mailbox| (self.access.clone(), Call::Close(mailbox.secret))));
+        for mailbox in self.boxes.into_values() {
+            if mailbox.serves.is_none() && mailbox.is_disposable {
+                out.calls
+                    .push((self.access.clone(), Call::Close(mailbox.secret)));
+            }
+        }
     }
 
     /// Closes the boxes whose use has ended, and returns their names.
@@ -149,13 +164,17 @@ impl Place {
         now: Instant,
         out: &mut Output,
     ) -> Vec<BoxName> {
-        let is_spent = |name: &BoxName, mailbox: &mut Mailbox| {
+        let is_unused = |name: &BoxName, mailbox: &mut Mailbox| {
             mailbox.serves.is_none()
-                && (!used.contains(name) || mailbox.closes.is_some_and(|at| out.is_due(at, now)))
+                && (!used.contains(name)
+                    || mailbox
+                        .closes
+                        .is_some_and(|closes_at| out.is_due(closes_at, now)))
         };
-        let spent: Vec<_> = self.boxes.extract_if(.., is_spent).collect();
+        let unused: Vec<_> = self.boxes.extract_if(.., is_unused).collect();
+
         let mut names = Vec::new();
-        for (name, mailbox) in spent {
+        for (name, mailbox) in unused {
             self.interrupt(|number| Some(number) == mailbox.read, out);
             if mailbox.is_disposable {
                 out.calls
@@ -166,6 +185,7 @@ impl Place {
         names
     }
 
+    /// Opens the boxes that the market lacks, a few at a time.
     pub fn open_missing(&mut self, now: Instant, out: &mut Output) {
         let mut opening = self
             .boxes
@@ -179,9 +199,9 @@ impl Place {
 
         // A market opens only so many a day. A company's counter must not wait behind all its
         // customers' boxes.
-        for mailbox in
-            missing.sorted_by_key(|mailbox| matches!(mailbox.serves, Some(Serves::Peer(_))))
-        {
+        let by_priority =
+            missing.sorted_by_key(|mailbox| matches!(mailbox.serves, Some(Serves::Peer(_))));
+        for mailbox in by_priority {
             if opening < OPENING_MAX && out.is_due(mailbox.open_at.max(self.open_at), now) {
                 mailbox.state = State::Opening;
                 mailbox.open_at = now + REOPEN_AFTER;
@@ -193,61 +213,61 @@ impl Place {
         }
     }
 
+    /// Handles the outcome of opening a box.
     pub fn opened(
         &mut self,
         name: BoxName,
-        opened: &Result<Opened, MarketError>,
+        result: &Result<Opened, MarketError>,
         now: Instant,
         out: &mut Output,
     ) {
-        if let Err(error) = opened {
-            self.open_at = now
-                + if matches!(error, MarketError::Refused { .. }) {
-                    OPENING_REFUSED
-                } else {
-                    PAUSE_MIN
-                };
+        match result {
+            Ok(_) => {}
+            Err(MarketError::Refused { .. }) => self.open_at = now + OPENING_REFUSED,
+            Err(_) => self.open_at = now + PAUSE_MIN,
         }
-        if let Some(mailbox) = self
-            .boxes
-            .get_mut(&name)
-            .filter(|mailbox| mailbox.state == State::Opening)
-        {
-            mailbox.state = if opened.is_ok() {
-                State::There
-            } else {
-                State::Missing
+
+        let Some(mailbox) = self.boxes.get_mut(&name) else {
+            return;
+        };
+        if mailbox.state != State::Opening {
+            return;
+        }
+        if result.is_err() {
+            mailbox.state = State::Missing;
+            return;
+        }
+
+        mailbox.state = State::There;
+        if let Some(Serves::Peer(peer)) = mailbox.serves {
+            let address = BoxAddress {
+                market: self.access.url.clone(),
+                name,
             };
-            if let (Ok(_), Some(Serves::Peer(peer))) = (opened, mailbox.serves) {
-                let address = BoxAddress {
-                    market: self.access.url.clone(),
-                    name,
-                };
-                out.events.push_back(Event::BoxOpened { peer, address });
-            }
+            out.events.push_back(Event::BoxOpened { peer, address });
         }
     }
 
-    /// Starts reads for the boxes that none has.
+    /// Starts reads for the boxes that are in none.
     pub fn read(&mut self, now: Instant, out: &mut Output) {
         let unknown = self.unread(State::Unknown);
-        let there = self.unread(State::There).len();
-        if unknown.is_empty() && there == 0 || !out.is_due(self.read_at, now) {
+        let open_count = self.unread(State::There).len();
+        if (unknown.is_empty() && open_count == 0) || !out.is_due(self.read_at, now) {
             return;
         }
 
         if !self.pace.take(now) {
             self.read_at = now + Duration::from_secs(1) / READS_RATE.per_second;
-            out.is_due(self.read_at, now);
+            out.wake_at(self.read_at);
             return;
         }
 
-        self.start_reads(&unknown, false, now, out);
-        let has_room = |read: &Read| read.waits && read.boxes + there <= BOXES_PER_READ_MAX;
-        if let Some((&joined, _)) = self
-            .reads
-            .iter()
-            .find(|(_, read)| there > 0 && has_room(read))
+        self.start_reads(&unknown, ReadMode::Probe, now, out);
+
+        // The open boxes join a waiting read if they fit. For that it is interrupted and started
+        // again.
+        if open_count > 0
+            && let Some(joined) = self.find_long_poll_with_capacity(open_count)
         {
             if !out.is_due(self.interrupt_at, now) {
                 return;
@@ -255,10 +275,18 @@ impl Place {
             self.interrupt_at = now + INTERRUPT_EVERY;
             self.interrupt(|number| number == joined, out);
         }
-        self.start_reads(&self.unread(State::There), true, now, out);
+        self.start_reads(&self.unread(State::There), ReadMode::LongPoll, now, out);
     }
 
-    /// Takes the outcome of a read, and returns the items of each box.
+    /// The number of a waiting read to which `box_count` more boxes could be added.
+    fn find_long_poll_with_capacity(&self, box_count: usize) -> Option<u64> {
+        let (number, _) = self.reads.iter().find(|(_, read)| {
+            read.mode == ReadMode::LongPoll && read.boxes + box_count <= BOXES_PER_READ_MAX
+        })?;
+        Some(*number)
+    }
+
+    /// Handles the outcome of a read, and returns the items of each box.
     pub fn was_read(
         &mut self,
         number: u64,
@@ -270,60 +298,72 @@ impl Place {
             return Ok(Vec::new());
         };
 
-        let pages = mail.map(|mail| {
-            let missing: HashSet<_> = mail
-                .missing
+        let missing: Option<HashSet<BoxName>> = mail.as_ref().ok().map(|mail| {
+            mail.missing
                 .iter()
                 .filter_map(|name| from_hex(name))
                 .map(BoxName)
-                .collect();
-            (missing, mail.boxes)
+                .collect()
         });
-        let mut asked = HashSet::new();
+        let mut requested = self.finish_read(number, missing.as_ref(), out);
+        let (Ok(mail), Some(missing)) = (mail, missing) else {
+            self.failed(now)?;
+            return Ok(Vec::new());
+        };
 
-        for (name, mailbox) in self
-            .boxes
-            .iter_mut()
-            .filter(|(_, mailbox)| mailbox.read == Some(number))
-        {
+        self.failures = 0;
+        if read.mode == ReadMode::LongPoll && missing.is_empty() && mail.boxes.is_empty() {
+            self.read_at = read.began + PAUSE_MIN;
+        }
+
+        // Only the first page of each box that we asked for counts.
+        let mut pages = Vec::new();
+        for page in mail.boxes {
+            if let Some(name) = from_hex(&page.name).map(BoxName)
+                && requested.remove(&name)
+                && let Some(mailbox) = self.boxes.get_mut(&name)
+            {
+                mailbox.cursor = Some(page.next).filter(|next| next.len() <= CURSOR_MAX_BYTES);
+                pages.push((name, page.items));
+            }
+        }
+        Ok(pages)
+    }
+
+    /// Updates the boxes of a read that has ended, and returns their names. `missing` is `None` if
+    /// the read failed.
+    fn finish_read(
+        &mut self,
+        number: u64,
+        missing: Option<&HashSet<BoxName>>,
+        out: &mut Output,
+    ) -> HashSet<BoxName> {
+        let mut names = HashSet::new();
+        for (&name, mailbox) in &mut self.boxes {
+            if mailbox.read != Some(number) {
+                continue;
+            }
+
+            names.insert(name);
             mailbox.read = None;
             mailbox.awaited = None;
-            match &pages {
-                Err(_) => mailbox.state = State::Unknown,
-                Ok((missing, _)) if missing.contains(name) => {
+            match missing {
+                None => mailbox.state = State::Unknown,
+                Some(missing) if missing.contains(&name) => {
                     mailbox.state = State::Missing;
                     mailbox.cursor = None;
                     if let Some(Serves::Peer(peer)) = mailbox.serves {
                         let address = BoxAddress {
                             market: self.access.url.clone(),
-                            name: *name,
+                            name,
                         };
                         out.events.push_back(Event::BoxMissing { peer, address });
                     }
                 }
-                Ok(_) => mailbox.state = State::There,
+                Some(_) => mailbox.state = State::There,
             }
-            asked.insert(*name);
         }
-
-        let Ok((missing, pages)) = pages else {
-            return self.failed(now).map(|()| Vec::new());
-        };
-
-        self.failures = 0;
-        if read.waits && missing.is_empty() && pages.is_empty() {
-            self.read_at = read.began + PAUSE_MIN;
-        }
-
-        let pages = pages.into_iter().filter_map(|page| {
-            let name = from_hex(&page.name)
-                .map(BoxName)
-                .filter(|name| asked.remove(name))?;
-            self.boxes.get_mut(&name)?.cursor =
-                Some(page.next).filter(|next| next.len() <= CURSOR_MAX_BYTES);
-            Some((name, page.items))
-        });
-        Ok(pages.collect())
+        names
     }
 
     /// Whether a peer's box may still hold kept posts that the engine should see first.
@@ -335,13 +375,14 @@ impl Place {
             .is_some_and(|until| !out.is_due(until, now))
     }
 
-    /// One failure may be a proxy that cut a quiet connection, so the second try comes at once.
+    /// Counts a failed read, and backs off from the second on. One failure may be a proxy that cut
+    /// a quiet connection, so the second try comes at once.
     fn failed(&mut self, now: Instant) -> Result<(), Lost> {
         self.failures = self.failures.saturating_add(1);
-        let Some(more) = self.failures.checked_sub(2) else {
+        let Some(doublings) = self.failures.checked_sub(2) else {
             return Ok(());
         };
-        self.read_at = now + PAUSE_MAX.min(PAUSE_MIN * (1 << more.min(8)));
+        self.read_at = now + PAUSE_MAX.min(PAUSE_MIN * (1 << doublings.min(8)));
         Err(Lost)
     }
 
@@ -361,15 +402,16 @@ impl Place {
         })
     }
 
+    /// The boxes in this state that are in no read.
     fn unread(&self, state: State) -> Vec<BoxName> {
-        let unread = self
+        let idle = self
             .boxes
             .iter()
             .filter(|(_, mailbox)| mailbox.state == state && mailbox.read.is_none());
-        unread.map(|(name, _)| *name).collect()
+        idle.map(|(name, _)| *name).collect()
     }
 
-    fn start_reads(&mut self, names: &[BoxName], waits: bool, now: Instant, out: &mut Output) {
+    fn start_reads(&mut self, names: &[BoxName], mode: ReadMode, now: Instant, out: &mut Output) {
         for names in names.chunks(BOXES_PER_READ_MAX) {
             let number = out.number();
             let mut boxes = Vec::new();
@@ -380,33 +422,34 @@ impl Place {
                 }
             }
 
-            self.reads.insert(
-                number,
-                Read {
-                    boxes: boxes.len(),
-                    began: now,
-                    waits,
-                },
-            );
-            let wait = Duration::from_secs(if waits { WAIT_MAX_S } else { 0 });
+            let read = Read {
+                boxes: boxes.len(),
+                began: now,
+                mode,
+            };
+            self.reads.insert(number, read);
 
-            out.calls.push((
-                self.access.clone(),
-                Call::Read {
-                    number,
-                    boxes,
-                    wait,
-                },
-            ));
+            let wait = match mode {
+                ReadMode::Probe => Duration::ZERO,
+                ReadMode::LongPoll => Duration::from_secs(WAIT_MAX_S),
+            };
+            let call = Call::Read {
+                number,
+                boxes,
+                wait,
+            };
+            out.calls.push((self.access.clone(), call));
         }
     }
 
-    fn interrupt(&mut self, is_meant: impl Fn(u64) -> bool, out: &mut Output) {
-        for (number, _) in self.reads.extract_if(.., |number, _| is_meant(*number)) {
-            self.boxes
-                .values_mut()
-                .filter(|mailbox| mailbox.read == Some(number))
-                .for_each(|mailbox| mailbox.read = None);
+    /// Cancels the reads whose numbers match a predicate.
+    fn interrupt(&mut self, predicate: impl Fn(u64) -> bool, out: &mut Output) {
+        for (number, _) in self.reads.extract_if(.., |number, _| predicate(*number)) {
+            for mailbox in self.boxes.values_mut() {
+                if mailbox.read == Some(number) {
+                    mailbox.read = None;
+                }
+            }
             out.cancelled.push(number);
         }
     }

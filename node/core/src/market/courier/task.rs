@@ -20,7 +20,7 @@ use crate::{
     system::{Environment, Instant},
 };
 
-/// Serves one engine, until that drops its end of `orders`. The courier then tells its peers and
+/// Serves one engine, until that drops its end of `orders`. The courier then notifies its peers and
 /// drops every secret.
 pub async fn serve(
     environment: &'static dyn Environment,
@@ -62,16 +62,17 @@ impl Task {
             tokio::select! {
                 order = orders.recv() => {
                     let Some(order) = order else { return };
-                    for order in std::iter::once(order).chain(std::iter::from_fn(|| orders.try_recv().ok())) {
+                    self.office.order(order, Instant::now());
+                    while let Ok(order) = orders.try_recv() {
                         self.office.order(order, Instant::now());
                     }
                 }
                 Some(ended) = self.calls.next() => self.ended(ended),
-                Ok(mut room) = events.reserve(), if has_events => {
+                Ok(mut permit) = events.reserve(), if has_events => {
                     while let Some(event) = self.office.out.events.pop_front() {
-                        room.send(event);
-                        let Ok(more) = events.try_reserve() else { break };
-                        room = more;
+                        permit.send(event);
+                        let Ok(next) = events.try_reserve() else { break };
+                        permit = next;
                     }
                 }
                 () = environment.sleep(wake.saturating_duration_since(Instant::now())) => {}
@@ -103,37 +104,36 @@ impl Task {
         self.office.outcome(&market, outcome, Instant::now());
     }
 
+    /// Starts the calls that the state machine has queued, and aborts the reads that it has
+    /// cancelled.
     fn start_calls(&mut self) {
         for (access, call) in self.office.out.calls.drain(..) {
-            let read = if let Call::Read { number, .. } = &call {
-                Some(*number)
-            } else {
-                None
+            let read_number = match &call {
+                Call::Read { number, .. } => Some(*number),
+                _ => None,
             };
             let client = self.clients.get(&access);
             let (work, handle) =
                 abortable(async move { (access.url, perform(&client, call).await) });
-            self.calls.push(
-                AssertUnwindSafe(work)
-                    .catch_unwind()
-                    .map(|ended| ended.ok()?.ok())
-                    .boxed(),
-            );
-            self.reads.extend(read.map(|number| (number, handle)));
+
+            let outcome = AssertUnwindSafe(work)
+                .catch_unwind()
+                .map(|ended| ended.ok()?.ok());
+            self.calls.push(outcome.boxed());
+            if let Some(number) = read_number {
+                self.reads.insert(number, handle);
+            }
         }
-        for read in self
-            .office
-            .out
-            .cancelled
-            .drain(..)
-            .filter_map(|number| self.reads.remove(&number))
-        {
-            read.abort();
+
+        for number in self.office.out.cancelled.drain(..) {
+            if let Some(read) = self.reads.remove(&number) {
+                read.abort();
+            }
         }
     }
 }
 
-/// Makes one of the office's calls.
+/// Makes one call to a market.
 async fn perform(client: &Client, call: Call) -> Outcome {
     match call {
         Call::Read {

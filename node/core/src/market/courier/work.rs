@@ -1,4 +1,4 @@
-//! What goes into the courier's office, and what comes out.
+//! The inputs and outputs of the courier's state machine.
 
 use std::{collections::VecDeque, time::Duration};
 
@@ -25,7 +25,7 @@ use crate::{
     system::Instant,
 };
 
-/// What the engine's thread tells the courier.
+/// An instruction from the engine's thread to the courier.
 pub enum Order {
     Errand(Errand),
     Command(LinkCommand),
@@ -103,7 +103,7 @@ pub enum Outcome {
     },
 }
 
-/// Two boxes at one market.
+/// Our box and the peer's box at one market.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Way {
     pub market: MarketAccess,
@@ -111,7 +111,7 @@ pub struct Way {
     pub theirs: BoxName,
 }
 
-/// What the office wants done.
+/// What the state machine wants done.
 #[derive(Default)]
 pub struct Output {
     pub calls: Vec<(MarketAccess, Call)>,
@@ -130,14 +130,20 @@ impl Output {
         self.last_number
     }
 
-    /// Whether this time has come. If not, the office is woken then.
-    pub fn is_due(&mut self, at: Instant, now: Instant) -> bool {
-        if at > now {
-            self.wake = Some(self.wake.map_or(at, |wake| wake.min(at)));
+    /// Whether `deadline` has come. If not, the state machine is woken then.
+    pub fn is_due(&mut self, deadline: Instant, now: Instant) -> bool {
+        if deadline > now {
+            self.wake_at(deadline);
         }
-        at <= now
+        deadline <= now
     }
 
+    /// Makes sure that the state machine is woken at this time or earlier.
+    pub fn wake_at(&mut self, time: Instant) {
+        self.wake = Some(self.wake.map_or(time, |wake| wake.min(time)));
+    }
+
+    /// Queues a frame for the peer's box. The ends are ours, then the peer's.
     pub fn post(
         &mut self,
         way: &Way,
@@ -146,24 +152,18 @@ impl Output {
         body: Vec<u8>,
         sender: Sender,
     ) {
-        let post = Post::Frame(
-            Frame {
-                to,
-                from,
-                reply: way.own,
-                part,
-                body,
-            }
-            .encode(),
-        )
-        .encode();
-        self.calls.push((
-            way.market.clone(),
-            Call::Post {
-                to: way.theirs,
-                post,
-                sender,
-            },
-        ));
+        let frame = Frame {
+            to,
+            from,
+            reply: way.own,
+            part,
+            body,
+        };
+        let call = Call::Post {
+            to: way.theirs,
+            post: Post::Frame(frame.encode()).encode(),
+            sender,
+        };
+        self.calls.push((way.market.clone(), call));
     }
 }

@@ -24,7 +24,7 @@ async fn backup_before(order: Order) -> (Rig, Phrase, Result<BackupFile, Failure
     }
 
     rig.store.scans.lock().unwrap().clear();
-    let (told, made) = oneshot::channel();
+    let (reply, made) = oneshot::channel();
     let settings = Settings::new("node".to_owned(), "alice".to_owned(), KindWord::Person, 0);
     let file = tempfile::tempfile().unwrap();
     {
@@ -35,7 +35,7 @@ async fn backup_before(order: Order) -> (Rig, Phrase, Result<BackupFile, Failure
             .try_send(Order::Backup {
                 file,
                 settings,
-                told,
+                reply,
             })
             .unwrap();
         rig.engine.orders.try_send(order).unwrap();
@@ -46,10 +46,10 @@ async fn backup_before(order: Order) -> (Rig, Phrase, Result<BackupFile, Failure
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_change_does_not_wait_for_a_backup_and_is_not_in_it() {
-    let (told, answer) = oneshot::channel();
+    let (reply, answer) = oneshot::channel();
     let (rig, phrase, made) = backup_before(Order::Command {
         command: set().erase(),
-        told,
+        reply,
     })
     .await;
     answer.await.unwrap().unwrap();

@@ -110,7 +110,7 @@ async fn locking_overwrites_what_steps_left_on_the_stack() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn locking_tells_those_who_wait() {
     let rig = Rig::open().await;
-    let (told, waiting) = oneshot::channel();
+    let (reply, waiting) = oneshot::channel();
     let long = command::AwaitPairing {
         id: InvitationId::from_bytes([0; 16]),
         seen: PairingStage::Open,
@@ -119,7 +119,7 @@ async fn locking_tells_those_who_wait() {
         .orders
         .try_send(Order::Command {
             command: long.erase(),
-            told,
+            reply,
         })
         .unwrap();
     rig.engine.lock().await.unwrap();
@@ -256,10 +256,10 @@ async fn no_step_follows_one_that_replaces_the_vault_until_it_is_replaced() {
     ]
     .into_iter()
     .map(|command| {
-        let (told, answer) = oneshot::channel();
+        let (reply, answer) = oneshot::channel();
         rig.engine
             .orders
-            .try_send(Order::Command { command, told })
+            .try_send(Order::Command { command, reply })
             .unwrap();
         answer
     })

@@ -16,48 +16,50 @@ pub(crate) fn recognises(beginning: &[u8]) -> bool {
         && memchr::memmem::find(beginning, b"[Content_Types].xml").is_none()
 }
 
-/// Passes each member to `found`. Fails if the archive is damaged or unpacks to too much.
-pub fn read(file: impl Read, found: &mut dyn FnMut(Member) -> io::Result<()>) -> io::Result<()> {
+/// Passes each member to `on_member`. Fails if the archive is damaged or unpacks to too much.
+pub fn read(
+    file: impl Read,
+    on_member: &mut dyn FnMut(Member) -> io::Result<()>,
+) -> io::Result<()> {
     const SIZES_FOLLOW: u64 = 1 << 3;
     const DEFLATE: u64 = 8;
     let zip: &mut dyn BufRead = &mut BufReader::with_capacity(SNIFF_MAX_BYTES, file);
     let mut signature = take(zip, 4)?;
     while signature == ZIP_ENTRY {
         let header = take(zip, 26)?;
-        let [
-            flags,
-            method,
-            mut crc,
-            stored_bytes,
-            name_bytes,
-            extra_bytes,
-        ] = [2..4, 4..6, 10..14, 14..18, 22..24, 24..26].map(|range| number(&header[range]));
+        let flags = number(&header[2..4]);
+        let method = number(&header[4..6]);
+        let mut crc = number(&header[10..14]);
+        let stored_bytes = number(&header[14..18]);
+        let name_bytes = number(&header[22..24]);
+        let extra_bytes = number(&header[24..26]);
 
         let name = String::from_utf8_lossy(&take(zip, name_bytes)?)
             .chars()
             .take(256)
             .collect();
         take(zip, extra_bytes)?;
+
         let mut entry: CrcReader<Box<dyn Read + '_>> = CrcReader::new(match method {
             DEFLATE => Box::new(Inflating(DeflateDecoder::new(&mut *zip))),
             _ => Box::new(zip.take(stored_bytes)),
         });
         let member = UnpackBudget::of(u64::MAX).unpack(&mut entry, name, 0);
         io::copy(&mut entry, &mut io::sink())?;
-        let sum = entry.crc().sum();
+        let actual_crc = entry.crc().sum();
         drop(entry);
 
         if flags & SIZES_FOLLOW != 0 {
-            let first = take(zip, 4)?;
-            crc = number(&if first == b"PK\x07\x08" {
-                take(zip, 4)?
-            } else {
-                first
-            });
+            // The data descriptor may begin with a signature of its own.
+            let mut field = take(zip, 4)?;
+            if field == b"PK\x07\x08" {
+                field = take(zip, 4)?;
+            }
+            crc = number(&field);
             take(zip, 8)?;
         }
 
-        if crc != u64::from(sum) {
+        if crc != u64::from(actual_crc) {
             return Err(io::ErrorKind::InvalidData.into());
         }
 
@@ -67,7 +69,7 @@ pub fn read(file: impl Read, found: &mut dyn FnMut(Member) -> io::Result<()>) ->
             signature = take(zip, 8)?.split_off(4);
         }
         if !member.name.ends_with('/') && !member.name.starts_with("__MACOSX/") {
-            found(member)?;
+            on_member(member)?;
         }
     }
 
@@ -95,8 +97,8 @@ struct Inflating<R>(DeflateDecoder<R>);
 
 impl<R: BufRead> Read for Inflating<R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        if !UnpackBudget::of(self.0.total_in() + SNIFF_MAX_BYTES as u64).allows(self.0.total_out())
-        {
+        let budget = UnpackBudget::of(self.0.total_in() + SNIFF_MAX_BYTES as u64);
+        if !budget.allows(self.0.total_out()) {
             return Err(io::ErrorKind::FileTooLarge.into());
         }
         self.0.read(buffer)

@@ -41,10 +41,11 @@ impl Zones {
                     property.text().trim().trim_matches('"').clone_into(name)
                 }
                 ("BEGIN", Some((_, parts))) => parts.push(Observance::default()),
-                (name, Some((_, parts))) => parts
-                    .last_mut()
-                    .into_iter()
-                    .for_each(|part| part.take(name, value)),
+                (name, Some((_, parts))) => {
+                    if let Some(part) = parts.last_mut() {
+                        part.take(name, value);
+                    }
+                }
                 _ => {}
             }
         }
@@ -71,14 +72,12 @@ impl Zones {
             changes.extend(past.map(|at| (at, to)));
         }
 
-        let before_all = || parts.iter().min_by_key(|part| part.start)?.from;
-        changes
-            .into_iter()
-            .max()
-            .map(|(_, offset)| offset)
-            .or_else(before_all)?
-            .to_timestamp(time)
-            .ok()
+        let offset = match changes.into_iter().max() {
+            Some((_, offset)) => offset,
+            // The time lies before the first change.
+            None => parts.iter().min_by_key(|part| part.start)?.from?,
+        };
+        offset.to_timestamp(time).ok()
     }
 }
 
@@ -153,16 +152,12 @@ fn day_in(year: i16, rule: &HashMap<&str, &str>, start: Date) -> Option<Date> {
         .map_or(Some(start.month()), |month| month.parse().ok())?;
     let first = Date::new(year, month, 1).ok()?;
     let of_month = |day: i8| {
-        Date::new(
-            year,
-            month,
-            if day < 0 {
-                first.days_in_month() + 1 + day
-            } else {
-                day
-            },
-        )
-        .ok()
+        let day = if day < 0 {
+            first.days_in_month() + 1 + day
+        } else {
+            day
+        };
+        Date::new(year, month, day).ok()
     };
 
     let mut days = rule

@@ -20,10 +20,10 @@ impl Table<'_> {
         day: Option<&str>,
         is_first: bool,
     ) -> Option<Reason> {
-        let columns = &self.columns.0;
-        let mut said = cells.iter().filter(|cell| !cell.trim().is_empty());
-        let first = said.next().unwrap_or_default().trim();
-        let more = said.count();
+        let columns = &self.columns;
+        let mut non_empty = cells.iter().filter(|cell| !cell.trim().is_empty());
+        let first = non_empty.next().unwrap_or_default().trim();
+        let further_cells = non_empty.count();
         if is_remark(cells) {
             return Some(Reason::Remark {});
         }
@@ -47,25 +47,17 @@ impl Table<'_> {
         }
 
         let is_pending = states().any(|cell| WORDS.cells.is_pending(cell));
-        if is_pending
-            && self
-                .identifier
-                .and_then(|column| cells.get(column))
-                .is_none_or(|id| id.trim().is_empty())
-        {
+        let identifier = self.identifier.and_then(|column| cells.get(column));
+        if is_pending && identifier.is_none_or(|id| id.trim().is_empty()) {
             return Some(Reason::Pending {});
         }
 
-        let when = self.when?;
-        let amounts = self.money.as_ref().map(|money| money.cells(cells).count());
+        let date_column = self.when?;
+        let amount_count = self.money.as_ref().map(|money| money.cells(cells).count());
         if day.is_some() {
-            return match amounts {
-                Some(_)
-                    if self
-                        .texts_that_tell(cells)
-                        .next()
-                        .is_some_and(|text| WORDS.cells.is_balance(text)) =>
-                {
+            let best_text = self.texts_that_tell(cells).next();
+            return match amount_count {
+                Some(_) if best_text.is_some_and(|text| WORDS.cells.is_balance(text)) => {
                     Some(Reason::Balance {})
                 }
                 Some(0) => Some(Reason::NoAmount {}),
@@ -73,8 +65,8 @@ impl Table<'_> {
             };
         }
 
-        let date = cells.get(when).unwrap_or_default();
-        if amounts.is_some() && WORDS.cells.is_pending(date) {
+        let date = cells.get(date_column).unwrap_or_default();
+        if amount_count.is_some() && WORDS.cells.is_pending(date) {
             return Some(Reason::Pending {});
         }
         if WORDS.cells.begins_total(first) {
@@ -89,13 +81,13 @@ impl Table<'_> {
             return Some(Reason::Units {});
         }
 
-        match amounts {
+        match amount_count {
             Some(0) => Some(Reason::NoDay {}),
             Some(_) if self.texts(cells).next().is_none() => Some(Reason::Total {}),
             Some(_) if date.trim().is_empty() && !self.has_other_day(cells) => {
                 Some(Reason::NoDay {})
             }
-            None if more == 0 => Some(Reason::NoDay {}),
+            None if further_cells == 0 => Some(Reason::NoDay {}),
             _ => None,
         }
     }
@@ -109,7 +101,6 @@ impl Table<'_> {
     fn is_header_again(&self, cells: &StringRecord) -> bool {
         let titles = || {
             self.columns
-                .0
                 .iter()
                 .map(|column| column.title.as_str())
                 .filter(|title| !title.is_empty())
@@ -132,7 +123,7 @@ impl Table<'_> {
 
     /// The cells that are neither days nor amounts.
     fn texts<'r>(&'r self, cells: &'r StringRecord) -> impl Iterator<Item = &'r str> {
-        let columns = self.columns.0.iter().enumerate();
+        let columns = self.columns.iter().enumerate();
         columns
             .filter(|(_, column)| {
                 column

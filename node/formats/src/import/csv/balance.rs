@@ -12,6 +12,7 @@ pub(super) struct Line<'t> {
     pub(super) balance: Option<Decimal>,
 }
 
+/// Whether the balances of a table agree with its amounts.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Verdict {
     /// All balances are consistent, or there are none.
@@ -22,8 +23,8 @@ pub(super) enum Verdict {
     Unrelated,
 }
 
-/// Two consecutive balances and the sum paid between them: `downwards` if the file is oldest first,
-/// `upwards` if it is newest first.
+/// Two consecutive balances of an account, and the sum that was paid between them in either order
+/// of the file.
 struct Link {
     line: u64,
     first: Decimal,
@@ -32,30 +33,31 @@ struct Link {
     upwards: Decimal,
 }
 
+/// Compares the balances with the amounts, in the order of the file that explains more of them.
 pub(super) fn check<'t>(lines: impl Iterator<Item = Line<'t>>) -> Verdict {
     let mut count = 0;
-    let mut changes = false;
-    let mut not_falling = Vec::new();
-    let mut not_rising = Vec::new();
-    for link in links(lines) {
+    let mut balance_changes = false;
+    let mut gaps_if_oldest_first = Vec::new();
+    let mut gaps_if_newest_first = Vec::new();
+    for step in links(lines) {
         count += 1;
-        changes |= link.first != link.second;
-        if !link.falls() {
-            not_falling.push(link.line);
+        balance_changes |= step.first != step.second;
+        if !step.falls() {
+            gaps_if_oldest_first.push(step.line);
         }
-        if !link.rises() {
-            not_rising.push(link.line);
+        if !step.rises() {
+            gaps_if_newest_first.push(step.line);
         }
     }
 
-    let gaps = if not_falling.len() <= not_rising.len() {
-        not_falling
+    let gaps = if gaps_if_oldest_first.len() <= gaps_if_newest_first.len() {
+        gaps_if_oldest_first
     } else {
-        not_rising
+        gaps_if_newest_first
     };
 
     // Some banks repeat today's balance on every line.
-    if !changes || gaps.is_empty() {
+    if !balance_changes || gaps.is_empty() {
         return Verdict::Follows;
     }
 
@@ -68,15 +70,15 @@ pub(super) fn check<'t>(lines: impl Iterator<Item = Line<'t>>) -> Verdict {
 
 /// How many changes of the balance follow from the amounts, and how many there are.
 pub(super) fn holding<'t>(lines: impl Iterator<Item = Line<'t>>) -> (usize, usize) {
-    let mut falling = 0;
-    let mut rising = 0;
+    let mut oldest_first = 0;
+    let mut newest_first = 0;
     let mut count = 0;
-    for link in links(lines).filter(|link| link.first != link.second) {
-        falling += usize::from(link.falls());
-        rising += usize::from(link.rises());
+    for step in links(lines).filter(|step| step.first != step.second) {
+        oldest_first += usize::from(step.falls());
+        newest_first += usize::from(step.rises());
         count += 1;
     }
-    (falling.max(rising), count)
+    (oldest_first.max(newest_first), count)
 }
 
 impl Link {
@@ -89,31 +91,33 @@ impl Link {
     }
 }
 
+/// Pairs each balance with the previous one of its account. Lines without a balance add to the sum
+/// between them.
 fn links<'t>(lines: impl Iterator<Item = Line<'t>>) -> impl Iterator<Item = Link> {
     struct Open {
         balance: Decimal,
         downwards: Decimal,
         upwards: Decimal,
     }
-    let nothing = Decimal::new(0, 0);
-    let mut open: HashMap<&str, Open> = HashMap::new();
+    let zero = Decimal::new(0, 0);
+    let mut last_balances: HashMap<&str, Open> = HashMap::new();
     lines.filter_map(move |line| {
         let Some(balance) = line.balance else {
-            let before = open.get_mut(line.account)?;
-            before.downwards = before.downwards.plus(line.amount).unwrap_or(nothing);
-            before.upwards = before.upwards.plus(line.amount).unwrap_or(nothing);
+            let before = last_balances.get_mut(line.account)?;
+            before.downwards = before.downwards.plus(line.amount).unwrap_or(zero);
+            before.upwards = before.upwards.plus(line.amount).unwrap_or(zero);
             return None;
         };
 
-        let before = open.insert(
+        let before = last_balances.insert(
             line.account,
             Open {
                 balance,
-                downwards: nothing,
+                downwards: zero,
                 upwards: line.amount,
             },
         )?;
-        let downwards = before.downwards.plus(line.amount).unwrap_or(nothing);
+        let downwards = before.downwards.plus(line.amount).unwrap_or(zero);
 
         Some(Link {
             line: line.line,

@@ -7,6 +7,7 @@
 use std::{
     collections::{BTreeSet, HashSet},
     hash::{DefaultHasher, Hash, Hasher},
+    ops::{Deref, DerefMut},
 };
 
 use allod_protocol::model::{
@@ -27,7 +28,6 @@ use super::{
         names::{SOURCE_ID, numbered},
         words::{WORDS, Way, is_currency, measure, measured, titled_measure},
     },
-    header::is_money,
     map::{self, DayOrder, Point, TableMap, Topic, plain_title},
 };
 
@@ -40,15 +40,22 @@ const VALUE_MAX_BYTES: usize = 60;
 /// The fields that can date a record, best first.
 pub(super) const DAYS: [&str; 4] = ["date", "from", "at", "value_date"];
 
+/// Whether this is the schema of payments.
+pub(super) fn is_money(schema: &Schema) -> bool {
+    schema.kind.as_str() == "transaction"
+}
+
 /// A column with its field and the format of its cells.
 #[derive(Default)]
 pub(super) struct Column {
     pub(super) title: String,
+    /// The title in the form of a field name.
     pub(super) plain: String,
     /// The plain title without the currency that it names.
     pub(super) bare: String,
     /// The currency or unit that its title names.
     pub(super) measure: Option<&'static str>,
+    /// The field that the column is assigned to.
     pub(super) name: Option<FieldName>,
     pub(super) value_type: Option<Type>,
     pub(super) century: Option<u8>,
@@ -60,6 +67,7 @@ pub(super) struct Column {
     pub(super) seen: Seen,
 }
 
+/// How many cells of a column there are of each sort.
 #[derive(Default)]
 pub(super) struct Seen {
     pub(super) filled: usize,
@@ -86,14 +94,15 @@ pub(super) struct Seen {
 }
 
 impl Seen {
-    const fn are_all(&self, some: usize) -> bool {
-        self.filled > 0 && some * 10 >= self.filled * 9
+    const fn are_all(&self, count: usize) -> bool {
+        self.filled > 0 && count * 10 >= self.filled * 9
     }
 
-    const fn are_mostly(&self, some: usize) -> bool {
-        self.filled > 0 && some * 2 >= self.filled
+    const fn are_mostly(&self, count: usize) -> bool {
+        self.filled > 0 && count * 2 >= self.filled
     }
 
+    /// Whether at least half of the filled cells can be parsed as this type.
     pub(super) const fn fit(&self, value_type: Type) -> bool {
         match value_type {
             Type::Decimal => self.are_mostly(self.numbers),
@@ -110,6 +119,7 @@ impl Seen {
         self.are_all(self.numbers)
     }
 
+    /// Whether most cells are numbers, and not dates such as `20260314`.
     pub(super) const fn are_figures(&self) -> bool {
         self.fit(Type::Decimal) && !self.are_days()
     }
@@ -174,17 +184,18 @@ impl Column {
         }
     }
 
+    /// Adds a cell to the statistics, and learns the column's formats from it.
     fn observe(&mut self, cell: &str) {
-        let seen = &mut self.seen;
-        seen.note_value(cell.trim());
+        let stats = &mut self.seen;
+        stats.note_value(cell.trim());
         if WORDS.cells.is_nothing(cell) {
-            seen.blank += 1;
+            stats.blank += 1;
             return;
         }
 
-        seen.filled += 1;
-        seen.letters += cell.len();
-        if let Some(distinct) = &mut seen.distinct {
+        stats.filled += 1;
+        stats.letters += cell.len();
+        if let Some(distinct) = &mut stats.distinct {
             let mut hasher = DefaultHasher::new();
             cell.trim().hash(&mut hasher);
             distinct.insert(hasher.finish());
@@ -192,28 +203,28 @@ impl Column {
 
         let (day, _) = without_hour(cell);
         if is_day(day) {
-            seen.days += 1;
+            stats.days += 1;
             self.days.observe(day);
-            if seen.unclear_day.is_none() && Days::default().is_unclear(day) {
-                seen.unclear_day = Some(day.to_owned());
+            if stats.unclear_day.is_none() && Days::default().is_unclear(day) {
+                stats.unclear_day = Some(day.to_owned());
             }
         }
 
-        seen.compact_days += usize::from(is_compact_day(day));
+        stats.compact_days += usize::from(is_compact_day(day));
         if self.numbers.observe(cell) {
-            seen.fractions += usize::from(cell.contains(['.', ',']));
-            seen.numbers += 1;
-            seen.amounts += usize::from(!cell.trim().bytes().all(|byte| byte.is_ascii_digit()));
-            if seen.unclear_number.is_none() && Numbers::default().is_unclear(cell) {
-                seen.unclear_number = Some(cell.trim().to_owned());
+            stats.fractions += usize::from(cell.contains(['.', ',']));
+            stats.numbers += 1;
+            stats.amounts += usize::from(!cell.trim().bytes().all(|byte| byte.is_ascii_digit()));
+            if stats.unclear_number.is_none() && Numbers::default().is_unclear(cell) {
+                stats.unclear_number = Some(cell.trim().to_owned());
             }
         } else {
             let is_iban = |head: &[u8]| {
                 head[..2].iter().all(u8::is_ascii_uppercase)
                     && head[2..].iter().all(u8::is_ascii_digit)
             };
-            seen.accounts += usize::from(cell.len() > 14 && is_iban(&cell.as_bytes()[..4]));
-            seen.currencies += usize::from(measure(cell.trim()).is_some_and(is_currency));
+            stats.accounts += usize::from(cell.len() > 14 && is_iban(&cell.as_bytes()[..4]));
+            stats.currencies += usize::from(measure(cell.trim()).is_some_and(is_currency));
         }
     }
 
@@ -244,12 +255,13 @@ impl Column {
     /// Whether its title marks a direction column, for example by naming both directions as
     /// `Af Bij` does.
     pub(super) fn is_direction(&self) -> bool {
-        let has = |way| {
+        let names_direction = |direction| {
             self.plain
                 .split('_')
-                .any(|word| Way::of_column(word) == Some(way))
+                .any(|word| Way::of_column(word) == Some(direction))
         };
-        has(Way::Out) && has(Way::In) || self.has_word(&WORDS.columns.direction)
+        names_direction(Way::Out) && names_direction(Way::In)
+            || self.has_word(&WORDS.columns.direction)
     }
 
     /// The day in a cell. A year of two digits needs a century.
@@ -265,8 +277,71 @@ impl Column {
         }
         day
     }
+
+    /// Guesses the order of a date's parts if the cells leave it open. `index` is this column's in
+    /// `sample`.
+    fn guess_day_order(&self, sample: &[StringRecord], index: usize) -> Option<DayOrder> {
+        let cells: Vec<_> = sample
+            .iter()
+            .filter_map(|row| row.get(index))
+            .map(|cell| without_hour(cell).0)
+            .collect();
+        if may_begin_with_year(cells.iter().copied()) {
+            return Some(DayOrder::Ymd);
+        }
+
+        let is_ambiguous = |cell: &&str| self.days.is_unclear(cell);
+        let ambiguous: Vec<_> = cells.iter().copied().filter(is_ambiguous).collect();
+        let filled = cells.iter().filter(|cell| !cell.is_empty()).count();
+        let first_stays_ambiguous = self
+            .seen
+            .unclear_day
+            .as_deref()
+            .filter(is_ambiguous)
+            .is_some();
+        if !first_stays_ambiguous && ambiguous.len() * 2 <= filled {
+            return None;
+        }
+
+        // The dates of a statement lie close together, so prefer the order that gives fewer months.
+        let day_first = count_months(&ambiguous, Days::DAY_FIRST);
+        let month_first = count_months(&ambiguous, Days::MONTH_FIRST);
+        Some(match (day_first, month_first) {
+            (None, Some(_)) => DayOrder::Mdy,
+            (Some(day_first), Some(month_first)) if month_first + 1 < day_first => DayOrder::Mdy,
+            _ => DayOrder::Dmy,
+        })
+    }
 }
 
+/// The number of different months among these dates, or `None` if one is invalid in this format.
+fn count_months(cells: &[&str], format: Days) -> Option<usize> {
+    let mut months = HashSet::new();
+    for cell in cells {
+        let day = format.date(cell, Some(20))?;
+        months.insert(day.to_string()[..7].to_owned());
+    }
+    Some(months.len())
+}
+
+/// Describes how the first date of a column is written: its separators, and which part is long.
+fn date_layout(sample: &[StringRecord], index: usize) -> String {
+    let is_separator = |letter: char| !letter.is_alphanumeric();
+    let first_date = sample
+        .iter()
+        .filter_map(|row| row.get(index))
+        .find(|cell| is_day(without_hour(cell).0))
+        .unwrap_or_default();
+
+    let mut layout = String::new();
+    for part in first_date.trim().split_inclusive(is_separator) {
+        let digits = part.trim_end_matches(is_separator);
+        let is_long = digits.len() > 3;
+        layout += &is_long.to_string();
+        layout += &part[digits.len()..];
+    }
+    layout
+}
 /// A field's own name, and then its aliases.
 fn names(field: &Field) -> impl Iterator<Item = &str> {
     std::iter::once(field.name.as_str()).chain(field.also.iter().map(String::as_str))
@@ -276,10 +351,25 @@ fn line<'s>(schema: &'s Schema, field: &str) -> Option<&'s Field> {
     schema
         .fields
         .iter()
-        .find(|line| line.name.as_str() == field)
+        .find(|candidate| candidate.name.as_str() == field)
 }
 
-pub(super) struct Columns(pub(super) Vec<Column>);
+/// The columns of a table, from left to right.
+pub(super) struct Columns(Vec<Column>);
+
+impl Deref for Columns {
+    type Target = [Column];
+
+    fn deref(&self) -> &[Column] {
+        &self.0
+    }
+}
+
+impl DerefMut for Columns {
+    fn deref_mut(&mut self) -> &mut [Column] {
+        &mut self.0
+    }
+}
 
 impl Columns {
     pub(super) fn new(titles: &StringRecord, width: usize) -> Self {
@@ -290,54 +380,36 @@ impl Columns {
         )
     }
 
+    /// Adds a row to the statistics of each column.
     pub(super) fn observe(&mut self, cells: &StringRecord) {
-        self.0
-            .iter_mut()
-            .zip(cells)
-            .for_each(|(column, cell)| column.observe(cell));
+        for (column, cell) in self.iter_mut().zip(cells) {
+            column.observe(cell);
+        }
     }
 
     /// Drops trailing columns that have neither a title nor content.
     pub(super) fn drop_empty(&mut self) {
         let used = |column: &Column| !column.plain.is_empty() || column.seen.filled > 0;
         self.0
-            .truncate(self.0.iter().rposition(used).map_or(0, |last| last + 1));
+            .truncate(self.iter().rposition(used).map_or(0, |last| last + 1));
     }
 
     pub(super) fn have_titles(&self) -> bool {
-        self.0.iter().any(|column| !column.plain.is_empty())
+        self.iter().any(|column| !column.plain.is_empty())
     }
 
     /// A digest of each column's type and format. It identifies a table that has no titles.
     pub(super) fn layout(&self, separator: char, sample: &[StringRecord]) -> String {
-        let form = |(index, column): (usize, &Column)| match &column.seen {
-            seen if seen.filled == 0 => String::new(),
-            seen if seen.are_days() => {
-                let day = sample
-                    .iter()
-                    .filter_map(|row| row.get(index))
-                    .find(|cell| is_day(without_hour(cell).0));
-                let parts = day
-                    .unwrap_or_default()
-                    .trim()
-                    .split_inclusive(|letter: char| !letter.is_alphanumeric());
-                let form = |part: &str| {
-                    let digits = part.trim_end_matches(|letter: char| !letter.is_alphanumeric());
-                    format!("{}{}", digits.len() > 3, &part[digits.len()..])
-                };
-                parts.map(form).collect()
-            }
-            seen if seen.are_numbers() => format!("{:?}", column.numbers.point()),
-            _ => "text".to_owned(),
-        };
-        Digest::of(
-            self.0
-                .iter()
-                .enumerate()
-                .map(form)
-                .chain([separator.to_string()]),
-        )
-        .short()
+        let forms = self
+            .iter()
+            .enumerate()
+            .map(|(index, column)| match &column.seen {
+                stats if stats.filled == 0 => String::new(),
+                stats if stats.are_days() => date_layout(sample, index),
+                stats if stats.are_numbers() => format!("{:?}", column.numbers.point()),
+                _ => "text".to_owned(),
+            });
+        Digest::of(forms.chain([separator.to_string()])).short()
     }
 
     /// Whether there is a column of days and another of numbers, apart from those that this schema
@@ -351,8 +423,7 @@ impl Columns {
             known.any(|name| column.is_called(name))
         };
         let others = || {
-            self.0
-                .iter()
+            self.iter()
                 .enumerate()
                 .filter(|(_, column)| !is_explained(column))
         };
@@ -362,8 +433,9 @@ impl Columns {
         })
     }
 
+    /// The index of the column that is assigned to this field.
     pub(super) fn of(&self, field: &str) -> Option<usize> {
-        self.0.iter().position(|column| {
+        self.iter().position(|column| {
             column
                 .name
                 .as_ref()
@@ -373,25 +445,25 @@ impl Columns {
 
     pub(super) fn titled(&self, title: &str) -> Option<usize> {
         let plain = plain_title(title);
-        self.0.iter().position(|column| column.plain == plain)
+        self.iter().position(|column| column.plain == plain)
     }
 
+    /// The index of the column that a map names. Fails if the table has no such column.
     pub(super) fn mapped(&self, column: &map::Column) -> Result<usize, ImportError> {
-        let (found, told) = match column {
+        let (found, name) = match column {
             map::Column::Title(title) => (self.titled(title), title.clone()),
-            map::Column::Position(place) => (
-                place.checked_sub(1).filter(|index| *index < self.0.len()),
-                place.to_string(),
+            map::Column::Position(position) => (
+                position.checked_sub(1).filter(|index| *index < self.len()),
+                position.to_string(),
             ),
         };
-        found.ok_or(ImportError::NoColumn { column: told })
+        found.ok_or(ImportError::NoColumn { column: name })
     }
 
     /// The unassigned column that matches the earliest of these names.
     pub(super) fn named(&self, names: &[String]) -> Option<usize> {
         let free = |name: &String| {
-            self.0
-                .iter()
+            self.iter()
                 .position(|column| column.is_free() && column.is_called(name))
         };
         names.iter().find_map(free)
@@ -413,10 +485,10 @@ impl Columns {
             .iter()
             .filter(|(name, _)| is_field(name.as_str()))
         {
-            let at = self.mapped(column)?;
+            let index = self.mapped(column)?;
             match schema.and_then(|schema| schema.field(name)) {
-                Some(field) => self.0[at].become_field(field),
-                None => self.0[at].name = Some(name.clone()),
+                Some(field) => self[index].become_field(field),
+                None => self[index].name = Some(name.clone()),
             }
         }
         Ok(())
@@ -425,7 +497,8 @@ impl Columns {
     /// Assigns the schema's fields to columns by title and content. Of two equal titles, the first
     /// wins.
     pub(super) fn name_known(&mut self, schema: &Schema, map: &TableMap) {
-        for holds_something in [true, false] {
+        // An empty column gets a field only if no column with content matches it.
+        for wants_content in [true, false] {
             for field in &schema.fields {
                 if self.of(field.name.as_str()).is_some()
                     || map.column(field.name.as_str()).is_some()
@@ -433,29 +506,30 @@ impl Columns {
                     continue;
                 }
 
-                let fits = |column: &Column| match holds_something {
+                let fits = |column: &Column| {
+                    if !wants_content {
+                        return column.seen.filled == 0;
+                    }
                     // Some banks put the counterparty's account under this title, and its name
                     // under another.
-                    true if field.name.as_str() == "counterparty" && column.seen.are_accounts() => {
-                        false
-                    }
-                    true => column.seen.fit(field.value_type),
-                    false => column.seen.filled == 0,
+                    let is_account =
+                        field.name.as_str() == "counterparty" && column.seen.are_accounts();
+                    !is_account && column.seen.fit(field.value_type)
                 };
 
-                let called = |name: &str| {
-                    self.0.iter().position(|column| {
+                let find_column = |name: &str| {
+                    self.iter().position(|column| {
                         column.is_free() && column.is_called(name) && fits(column)
                     })
                 };
-                if let Some(at) = names(field).find_map(called) {
-                    self.0[at].become_field(field);
+                if let Some(index) = names(field).find_map(find_column) {
+                    self[index].become_field(field);
                 }
             }
         }
     }
 
-    /// Whether each row has its day in some field.
+    /// Whether a column is assigned to one of the fields that date a record.
     pub(super) fn have_days(&self) -> bool {
         DAYS.iter().any(|field| self.of(field).is_some())
     }
@@ -471,43 +545,39 @@ impl Columns {
             return false;
         };
 
-        let free = |column: &&mut Column| column.is_free() && qualifies(&column.seen);
-        let mut found = self.0.iter_mut().filter(free);
-        let Some(one) = found.next() else {
+        let is_candidate = |column: &&mut Column| column.is_free() && qualifies(&column.seen);
+        let mut found = self.iter_mut().filter(is_candidate);
+        let Some(column) = found.next() else {
             return false;
         };
         if found.next().is_some() {
             return false;
         }
 
-        one.become_field(field);
+        column.become_field(field);
         true
     }
 
     /// Makes a column this field, unless one of the two is taken.
     pub(super) fn assign(&mut self, index: usize, schema: &Schema, field: &str) {
-        if let Some(line) = line(schema, field)
+        if let Some(definition) = line(schema, field)
             && self.of(field).is_none()
-            && self.0[index].is_free()
+            && self[index].is_free()
         {
-            self.0[index].become_field(line);
+            self[index].become_field(definition);
         }
     }
 
     /// The unassigned column with a title of this field, whatever its cells are.
     pub(super) fn titled_as(&self, schema: &Schema, field: &str) -> Option<usize> {
-        self.named(
-            &names(line(schema, field)?)
-                .map(str::to_owned)
-                .collect::<Vec<_>>(),
-        )
+        let titles: Vec<_> = names(line(schema, field)?).map(str::to_owned).collect();
+        self.named(&titles)
     }
 
     /// Names the remaining columns after their titles. A second column for a field gets that
     /// field's type.
     pub(super) fn name_rest(&mut self, schema: Option<&Schema>, map: &TableMap) {
         let mut taken: HashSet<String> = self
-            .0
             .iter()
             .filter_map(|column| Some(column.name.as_ref()?.as_str().to_owned()))
             .collect();
@@ -525,7 +595,7 @@ impl Columns {
             );
         }
 
-        for column in self.0.iter_mut().filter(|column| column.is_free()) {
+        for column in self.iter_mut().filter(|column| column.is_free()) {
             let base = match column.plain.as_str() {
                 "" => UNNAMED,
                 ID_FIELD => SOURCE_ID,
@@ -538,19 +608,18 @@ impl Columns {
             let fits = |field: &&Field| {
                 names(field).any(|name| column.is_called(name)) && column.seen.fit(field.value_type)
             };
-            let line = schema.and_then(|schema| schema.fields.iter().find(fits));
+            let known_field = schema.and_then(|schema| schema.fields.iter().find(fits));
 
-            let is_money = WORDS
-                .columns
-                .debit
-                .iter()
-                .chain(&WORDS.columns.credit)
-                .any(|name| column.is_called(name));
-            let is_money = schema.is_some() && is_money && column.seen.fit(Type::Decimal);
-            column.value_type = line
-                .map(|field| field.value_type)
-                .or(is_money.then_some(Type::Decimal));
-            column.century = line.and_then(|field| field.century);
+            let mut amount_titles = WORDS.columns.debit.iter().chain(&WORDS.columns.credit);
+            let holds_amounts = schema.is_some()
+                && amount_titles.any(|name| column.is_called(name))
+                && column.seen.fit(Type::Decimal);
+            column.value_type = match known_field {
+                Some(field) => Some(field.value_type),
+                None if holds_amounts => Some(Type::Decimal),
+                None => None,
+            };
+            column.century = known_field.and_then(|field| field.century);
             column.name = Some(FieldName::parse(&text).expect("plain names are field names"));
         }
     }
@@ -563,62 +632,26 @@ impl Columns {
         sample: &[StringRecord],
         unsure: &mut BTreeSet<Topic>,
     ) {
-        let of_type = |wanted: Type| {
-            self.0
-                .iter()
-                .filter(move |column| column.value_type == Some(wanted))
+        let of_type = |value_type: Type| {
+            self.iter()
+                .filter(move |column| column.value_type == Some(value_type))
         };
         let all_days =
             of_type(Type::Date).fold(Days::default(), |all, column| all.and(column.days));
         let all_numbers =
             of_type(Type::Decimal).fold(Numbers::default(), |all, column| all.and(column.numbers));
 
-        for (index, column) in self.0.iter_mut().enumerate() {
+        for (index, column) in self.iter_mut().enumerate() {
             column.days = column.days.or(all_days);
             column.numbers = column.numbers.or(all_numbers);
             if column.value_type == Some(Type::Date)
                 && map.days.is_none()
                 && map.date_format.is_none()
             {
-                let cells = || {
-                    sample
-                        .iter()
-                        .filter_map(|row| row.get(index))
-                        .map(|cell| without_hour(cell).0)
-                };
-                let unclear = || cells().filter(|cell| column.days.is_unclear(cell));
-                if may_begin_with_year(cells()) {
-                    map.days = Some(DayOrder::Ymd);
-                } else if column
-                    .seen
-                    .unclear_day
-                    .as_ref()
-                    .is_some_and(|cell| column.days.is_unclear(cell))
-                    || unclear().count() * 2 > cells().filter(|cell| !cell.is_empty()).count()
-                {
-                    let reads = |day_first| {
-                        unclear()
-                            .all(|cell| Days::in_order(day_first).date(cell, Some(20)).is_some())
-                    };
-
-                    // The dates of a statement lie close together, so prefer the order that gives
-                    // fewer months.
-                    let months = |day_first| {
-                        let days = unclear()
-                            .filter_map(|cell| Days::in_order(day_first).date(cell, Some(20)));
-                        days.map(|day| day.to_string()[..7].to_owned())
-                            .collect::<HashSet<_>>()
-                            .len()
-                    };
-                    let is_month_first =
-                        reads(false) && (!reads(true) || months(false) + 1 < months(true));
-                    map.days = Some(if is_month_first {
-                        DayOrder::Mdy
-                    } else {
-                        DayOrder::Dmy
-                    });
+                map.days = column.guess_day_order(sample, index);
+                if map.days.is_some() {
+                    unsure.insert(Topic::Days);
                 }
-                unsure.extend(map.days.map(|_| Topic::Days));
             }
 
             let unclear = column
@@ -649,24 +682,24 @@ impl Columns {
 
     /// The column of unique row identifiers, if there is one.
     pub(super) fn identifier(&self) -> Option<usize> {
-        let is_one = |name: &String| {
-            self.0.iter().position(|column| {
+        let find_unique = |name: &String| {
+            self.iter().position(|column| {
                 let distinct = column.seen.distinct.as_ref().map_or(0, HashSet::len);
                 column.plain == *name && distinct > 0 && distinct == column.seen.filled
             })
         };
-        WORDS.columns.identifier.iter().find_map(is_one)
+        WORDS.columns.identifier.iter().find_map(find_unique)
     }
 
+    /// The column with the most text, apart from dates and numbers.
     pub(super) fn longest_text(&self) -> Option<usize> {
         let texts = self
-            .0
             .iter()
             .enumerate()
             .filter(|(_, column)| !column.seen.are_days() && !column.seen.are_numbers());
         texts
             .max_by_key(|(_, column)| column.seen.letters)
             .map(|(index, _)| index)
-            .filter(|at| self.0[*at].seen.letters > 0)
+            .filter(|index| self[*index].seen.letters > 0)
     }
 }

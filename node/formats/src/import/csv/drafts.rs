@@ -101,13 +101,14 @@ impl RowDrafts {
         (0..self.len()).map(|index| self.get(index))
     }
 
+    /// Decodes a row, and returns it with the encoded fields that follow it.
     fn split(&self, index: usize) -> (RowDraft<'_>, &[u8]) {
         let bytes = self.rows.get(index);
-        let (mut draft, read) =
+        let (mut draft, length) =
             bincode::serde::borrow_decode_from_slice(bytes, bincode::config::standard())
                 .expect(SOUND);
         self.reading.apply(&mut draft);
-        (draft, &bytes[read..])
+        (draft, &bytes[length..])
     }
 }
 
@@ -123,20 +124,20 @@ pub(super) struct Signs {
 }
 
 impl Signs {
+    /// Whether an amount has the sign that is unusual for its direction.
     pub(super) fn is_reversal(self, amount: Amount) -> bool {
-        let usual = amount.way.map(|way| {
-            if way == Way::Out {
-                self.out_has_minus
-            } else {
-                self.in_has_minus
-            }
-        });
-        !is_zero(amount.size) && usual.is_some_and(|has_minus| has_minus != amount.is_negative)
+        let usually_has_minus = match amount.way {
+            Some(Way::Out) => self.out_has_minus,
+            Some(Way::In) => self.in_has_minus,
+            None => return false,
+        };
+        !is_zero(amount.size) && usually_has_minus != amount.is_negative
     }
 
+    /// The amount as it is stored, which is negative for money out.
     pub(super) fn signed(self, amount: Amount) -> Decimal {
         let is_out = match amount.way {
-            Some(way) => (way == Way::Out) != self.is_reversal(amount),
+            Some(direction) => (direction == Way::Out) != self.is_reversal(amount),
             None => amount.is_negative != self.is_turned,
         };
         if is_out {
@@ -194,10 +195,12 @@ impl Reading {
         if let Some(payer) = self.payer.as_ref()
             && is_in()
         {
-            let of = |name: &str| fields.iter().position(|(field, _)| field.as_str() == name);
-            if let (Some(payer), Some(payee), None) =
-                (of(payer.as_str()), of("counterparty"), of("recipient"))
-            {
+            let index_of = |name: &str| fields.iter().position(|(field, _)| field.as_str() == name);
+            if let (Some(payer), Some(payee), None) = (
+                index_of(payer.as_str()),
+                index_of("counterparty"),
+                index_of("recipient"),
+            ) {
                 let other_side = fields[payer].1.clone();
                 let recipient = std::mem::replace(&mut fields[payee].1, other_side);
                 if payer != payee {
@@ -216,14 +219,13 @@ impl Reading {
             }
         }
 
-        fields.extend(
-            draft
-                .amount
-                .map(|sum| (field_name("amount"), Value::Scalar(Scalar::Decimal(sum)))),
-        );
+        if let Some(amount) = draft.amount {
+            fields.push((field_name("amount"), Value::Scalar(Scalar::Decimal(amount))));
+        }
     }
 }
 
+/// Divides a whole number by 100. A number with a fraction stays as it is.
 fn hundredth(number: Decimal) -> Decimal {
     number
         .to_string()
@@ -231,6 +233,7 @@ fn hundredth(number: Decimal) -> Decimal {
         .map_or(number, |cents| Decimal::new(cents, 2))
 }
 
+/// Converts a name that is known to be valid.
 pub(super) fn field_name(name: &str) -> FieldName {
     FieldName::parse(name).expect("this is a name")
 }

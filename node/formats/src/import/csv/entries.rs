@@ -52,17 +52,17 @@ impl Entry {
     }
 
     pub(in crate::import) fn text(&mut self, name: &str, text: &str) -> &mut Self {
-        let value = |text| {
-            if LABELS.contains(&name) {
-                Value::text(label(text))
-            } else {
-                Value::text(text)
-            }
+        let text = text.trim();
+        if text.is_empty() {
+            return self;
+        }
+
+        let value = if LABELS.contains(&name) {
+            Value::text(label(text))
+        } else {
+            Value::text(text)
         };
-        self.add(
-            name,
-            Some(text.trim()).filter(|text| !text.is_empty()).map(value),
-        )
+        self.add(name, Some(value))
     }
 
     pub(in crate::import) fn number(&mut self, name: &str, number: Option<Decimal>) -> &mut Self {
@@ -84,10 +84,10 @@ impl Entry {
     }
 
     pub(in crate::import) fn add(&mut self, name: &str, value: Option<Value>) -> &mut Self {
-        // This only bounds memory: a record with far fewer fields is already skipped and reported.
         let Some(value) = value else {
             return self;
         };
+        // This only bounds memory: a record with far fewer fields is already skipped and reported.
         if self.fields.len() >= PROPERTIES_PER_CARD_MAX {
             return self;
         }
@@ -106,14 +106,8 @@ impl Entry {
             "" => Some(1),
             rest => rest.strip_prefix('_')?.parse::<u32>().ok(),
         };
-        numbered(
-            name,
-            self.fields
-                .iter()
-                .filter_map(number)
-                .max()
-                .map_or(1, |last| last as usize + 1),
-        )
+        let highest = self.fields.iter().filter_map(number).max();
+        numbered(name, highest.map_or(1, |highest| highest as usize + 1))
     }
 
     pub(in crate::import) const fn line(&self) -> u64 {
@@ -126,6 +120,7 @@ impl Entry {
     }
 }
 
+/// The rows of one file, which become records when it is finished.
 pub(in crate::import) struct Entries {
     kind: Kind,
     told_by: &'static [&'static str],
@@ -135,12 +130,16 @@ pub(in crate::import) struct Entries {
 
 impl Entries {
     /// Starts collecting rows of a kind. They are identified by their day and the fields in
-    /// `told_by`.
-    pub(in crate::import) fn of(file: &[u8], kind: &str, told_by: &'static [&'static str]) -> Self {
+    /// `identifying_fields`.
+    pub(in crate::import) fn of(
+        file: &[u8],
+        kind: &str,
+        identifying_fields: &'static [&'static str],
+    ) -> Self {
         let kind = Kind::parse(kind).expect("readers name built-in kinds");
         Self {
             kind,
-            told_by,
+            told_by: identifying_fields,
             drafts: RowDrafts::default(),
             collected: Collected::of(file),
         }
@@ -169,17 +168,14 @@ impl Entries {
             .iter()
             .find_map(|field| entry.get(field).get(..10).map(str::to_owned));
         let amount = Decimal::parse(&entry.get("amount"));
-        if (is_payment || self.kind.as_str() == "consumption")
-            && (day.is_none() || amount.is_none())
-        {
-            self.skip(
-                entry.line,
-                if day.is_none() {
-                    Reason::NoDay {}
-                } else {
-                    Reason::NoAmount {}
-                },
-            );
+        let needs_day_and_amount = is_payment || self.kind.as_str() == "consumption";
+        if needs_day_and_amount && (day.is_none() || amount.is_none()) {
+            let reason = if day.is_none() {
+                Reason::NoDay {}
+            } else {
+                Reason::NoAmount {}
+            };
+            self.skip(entry.line, reason);
             return Ok(());
         }
 
@@ -188,19 +184,19 @@ impl Entries {
             .iter()
             .map(|field| letters(&entry.get(field)))
             .filter(|text| !text.is_empty());
-        let told_by = texts
+        let identifying_text = texts
             .take(if is_payment { 1 } else { usize::MAX })
             .collect::<Vec<_>>()
             .join("|");
-        let told_by = entry.told_by.as_deref().map_or(told_by, letters);
+        let identifying_text = entry.told_by.as_deref().map_or(identifying_text, letters);
         let account = letters(&entry.get("account"));
-        let place = Position::Line(entry.line);
-        let checked = |(name, value): (FieldName, Value)| {
+        let position = Position::Line(entry.line);
+        let check_value = |(name, value): (FieldName, Value)| {
             self.collected
-                .checked(value, &place, name.as_str())
+                .checked(value, &position, name.as_str())
                 .map(|value| (name, value))
         };
-        let fields: Vec<_> = entry.fields.into_iter().filter_map(checked).collect();
+        let fields: Vec<_> = entry.fields.into_iter().filter_map(check_value).collect();
 
         let draft = RowDraft {
             line: entry.line,
@@ -209,7 +205,7 @@ impl Entries {
             balance: None,
             day: day.as_deref(),
             account: &account,
-            told_by: Some(&told_by),
+            told_by: Some(&identifying_text),
             given: entry
                 .given
                 .as_ref()
@@ -221,6 +217,7 @@ impl Entries {
         Ok(())
     }
 
+    /// Assigns the ids, and returns the records.
     pub(in crate::import) fn finish(mut self, format: Format) -> Result<Encoded, ImportError> {
         take_settled(&self.kind, self.drafts, &mut self.collected)?;
         Ok(self.collected.finish(format, Notes::default()))

@@ -12,6 +12,7 @@ use super::{
         limits::HEADER_SEARCH_LINES,
         words::{WORDS, measured, titled_measure},
     },
+    columns::is_money,
     map::{TableMap, plain_title},
     memory::shape,
     meter,
@@ -46,6 +47,13 @@ enum Stands {
     Other,
 }
 
+/// How well a row fits as the header. A greater score is better.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Score {
+    has_date_and_amount: bool,
+    known_titles: usize,
+}
+
 impl Known {
     pub(super) fn of(kind: Option<&Kind>) -> Self {
         let mut known = HashMap::new();
@@ -71,30 +79,29 @@ impl Known {
         }
 
         for field in &schema.fields {
-            let stands = match field.value_type {
+            let role = match field.value_type {
                 Type::Date | Type::Instant => Stands::Day,
                 _ if field.name.as_str() == "amount" => Stands::Amount,
                 _ => Stands::Other,
             };
-            known.extend(field.also.iter().map(|name| (name.as_str(), stands)));
-            known.insert(field.name.as_str(), stands);
+            known.extend(field.also.iter().map(|name| (name.as_str(), role)));
+            known.insert(field.name.as_str(), role);
         }
         Self(known)
     }
 
-    /// Whether these titles include a date and an amount, and how many of them are known.
-    fn score(&self, plain: &[String]) -> (bool, usize) {
-        let found = |name: &String| {
+    fn score(&self, titles: &[String]) -> Score {
+        let role_of = |title: &String| {
             self.0
-                .get(name.as_str())
-                .or_else(|| self.0.get(measured(name).0))
+                .get(title.as_str())
+                .or_else(|| self.0.get(measured(title).0))
                 .copied()
         };
-        let found: Vec<_> = plain.iter().filter_map(found).collect();
-        (
-            found.contains(&Stands::Day) && found.contains(&Stands::Amount),
-            found.len(),
-        )
+        let roles: Vec<_> = titles.iter().filter_map(role_of).collect();
+        Score {
+            has_date_and_amount: roles.contains(&Stands::Day) && roles.contains(&Stands::Amount),
+            known_titles: roles.len(),
+        }
     }
 
     /// Whether a row names a day and an amount, as the first line of another table does.
@@ -104,7 +111,9 @@ impl Known {
             .find(|cell| !cell.trim().is_empty())
             .unwrap_or_default();
         let is_row = first.is_empty() || first.bytes().any(|byte| byte.is_ascii_digit());
-        !is_row && !cells.iter().any(is_value) && self.score(&bare_titles(cells)).0
+        !is_row
+            && !cells.iter().any(is_value)
+            && self.score(&bare_titles(cells)).has_date_and_amount
     }
 }
 
@@ -113,10 +122,6 @@ fn bare_titles(cells: &StringRecord) -> Vec<String> {
         .iter()
         .map(|title| titled_measure(title, &plain_title(title)).0)
         .collect()
-}
-
-pub(super) fn is_money(schema: &Schema) -> bool {
-    schema.kind.as_str() == "transaction"
 }
 
 /// Infers the kind from the column titles. Payments and readings have a date and an amount, and
@@ -133,36 +138,41 @@ pub(super) fn kind(text: &str, separators: &[char]) -> Option<Kind> {
         return Kind::parse("consumption").ok();
     }
 
-    let score = |word: &str| {
-        let kind = Kind::parse(word).ok()?;
-        let known = Known::of(Some(&kind));
-        let schema = Schema::of(&kind)?;
-        let titles = &by_names(&candidates, &known)?.bare;
-        let has = |wanted: &[&str]| {
-            let mut fields = schema
-                .fields
-                .iter()
-                .filter(|field| wanted.contains(&field.name.as_str()));
-            fields.any(|field| {
-                titles
-                    .iter()
-                    .any(|title| field.name.as_str() == title || field.also.contains(title))
-            })
-        };
-        let (is_dated, names) = known.score(titles);
-        let fits = match word {
-            "transaction" => is_dated,
-            "consumption" => is_dated && has(&["meter", "reading", "commodity"]),
-            _ => has(&["name", "given_name", "family_name"]) && has(&["email", "phone", "street"]),
-        };
-        fits.then_some(((is_dated, names), kind))
-    };
-
     ["contact", "consumption", "transaction"]
         .into_iter()
-        .filter_map(score)
+        .filter_map(|name| score_kind(name, &candidates))
         .max_by_key(|(score, _)| *score)
         .map(|(_, kind)| kind)
+}
+
+/// Scores the best header for the kind with this name, if it has the titles that the kind needs.
+fn score_kind(name: &str, candidates: &[Candidate]) -> Option<(Score, Kind)> {
+    let kind = Kind::parse(name).ok()?;
+    let known = Known::of(Some(&kind));
+    let schema = Schema::of(&kind)?;
+    let titles = &by_names(candidates, &known)?.bare;
+    let has_any = |names: &[&str]| {
+        let mut fields = schema
+            .fields
+            .iter()
+            .filter(|field| names.contains(&field.name.as_str()));
+        fields.any(|field| {
+            titles
+                .iter()
+                .any(|title| field.name.as_str() == title || field.also.contains(title))
+        })
+    };
+
+    let score = known.score(titles);
+    let fits = match name {
+        "transaction" => score.has_date_and_amount,
+        "consumption" => score.has_date_and_amount && has_any(&["meter", "reading", "commodity"]),
+        _ => {
+            has_any(&["name", "given_name", "family_name"])
+                && has_any(&["email", "phone", "street"])
+        }
+    };
+    fits.then_some((score, kind))
 }
 
 /// Whether a table has dated rows, and a meter's titles or a unit of energy as a cell of its own.
@@ -180,9 +190,14 @@ fn is_meter(text: &str, separator: char) -> bool {
     let mut titles = others
         .iter()
         .filter(|row| filled(row) > 1 && !row.iter().any(is_value));
-    !dated.is_empty() && (titles.any(meter::are_meters_titles) || units * 3 > dated.len())
+    !dated.is_empty() && (titles.any(meter::are_meter_titles) || units * 3 > dated.len())
 }
 
+/// Finds the separator and the header. It goes by the user's map, then by a remembered one, then by
+/// known titles, and last by the form of the rows.
+///
+/// # Errors
+/// [`ImportError::NoColumn`] if no row has all the titles that the user's map names.
 pub(super) fn find(
     text: &str,
     first_line: u64,
@@ -195,7 +210,7 @@ pub(super) fn find(
         .flat_map(|separator| candidates(text, *separator))
         .collect();
     let known = Known::of(kind);
-    let head = |found: &Candidate, map| Head {
+    let layout_at = |found: &Candidate, map| Head {
         separator: found.separator,
         at: Some(found.at),
         map,
@@ -213,28 +228,26 @@ pub(super) fn find(
         });
     }
 
-    if let Some(map) = hints.map {
-        let lacks = |candidate: &Candidate| {
+    if let Some(map) = hints.map
+        && let Some(first_title) = map.titles().next()
+    {
+        let missing_title = |candidate: &Candidate| {
             map.titles()
                 .find(|title| !candidate.plain.contains(&plain_title(title)))
-                .map(str::to_owned)
         };
-        if map.titles().next().is_some() {
-            let whole = candidates
-                .iter()
-                .find(|candidate| lacks(candidate).is_none());
-            return match (whole, by_names(&candidates, &known).or(candidates.first())) {
-                (Some(found), _) => Ok(head(found, Some(map.clone()))),
-                (None, nearest) => {
-                    let column = nearest
-                        .and_then(lacks)
-                        .or_else(|| map.titles().next().map(str::to_owned));
-                    Err(ImportError::NoColumn {
-                        column: column.unwrap_or_default(),
-                    })
-                }
-            };
+        if let Some(found) = candidates
+            .iter()
+            .find(|candidate| missing_title(candidate).is_none())
+        {
+            return Ok(layout_at(found, Some(map.clone())));
         }
+
+        let nearest = by_names(&candidates, &known).or(candidates.first());
+        let column = nearest
+            .and_then(missing_title)
+            .unwrap_or(first_title)
+            .to_owned();
+        return Err(ImportError::NoColumn { column });
     }
 
     let map = || hints.map.cloned();
@@ -247,17 +260,19 @@ pub(super) fn find(
                 .find_map(|candidate| Some((candidate, maps.of(&shape(&candidate.plain))?)))
         });
 
-    let is_wanted = |map: &TableMap| {
+    let is_for_kind = |map: &TableMap| {
         hints.kind.is_none() || map.kind.is_none() || map.kind.as_ref() == hints.kind
     };
-    if let Some((found, map)) = remembered.filter(|(_, map)| is_wanted(map)) {
-        return Ok(head(found, Some(map.clone())));
+    if let Some((found, map)) = remembered.filter(|(_, map)| is_for_kind(map)) {
+        return Ok(layout_at(found, Some(map.clone())));
     }
 
-    let named = by_names(&candidates, &known);
+    let best_titled = by_names(&candidates, &known);
     let may_be_money = kind.is_none_or(|kind| Schema::of(kind).is_some_and(is_money));
-    let is_meter = kind.is_some_and(|kind| kind.as_str() == "consumption");
-    if (may_be_money || is_meter) && named.is_none_or(|found| !known.score(&found.bare).0) {
+    let holds_readings = kind.is_some_and(|kind| kind.as_str() == "consumption");
+    let has_date_and_amount =
+        best_titled.is_some_and(|found| known.score(&found.bare).has_date_and_amount);
+    if (may_be_money || holds_readings) && !has_date_and_amount {
         let rows = separators
             .iter()
             .filter_map(|separator| Some((above_payments(text, *separator)?, *separator)));
@@ -270,8 +285,8 @@ pub(super) fn find(
         }
     }
 
-    if let Some(found) = named {
-        return Ok(head(found, map()));
+    if let Some(found) = best_titled {
+        return Ok(layout_at(found, map()));
     }
 
     let separator = separator(text, separators);
@@ -287,6 +302,7 @@ pub(super) fn find(
     })
 }
 
+/// The leading rows that have several cells, none of which is a value.
 fn candidates(text: &str, separator: char) -> impl Iterator<Item = Candidate> {
     Rows::new(text, separator)
         .take(HEADER_SEARCH_LINES)
@@ -314,32 +330,33 @@ fn above_payments(text: &str, separator: char) -> Option<(usize, Option<usize>)>
                 .iter()
                 .any(|cell| !is_date(cell) && Numbers::default().observe(cell))
     };
-    let said = |cells: &StringRecord| cells.iter().filter(|cell| !cell.trim().is_empty()).count();
+    let count_filled =
+        |cells: &StringRecord| cells.iter().filter(|cell| !cell.trim().is_empty()).count();
     let payments: Vec<usize> = (0..rows.len())
-        .filter(|at| is_payment(&rows[*at]))
+        .filter(|index| is_payment(&rows[*index]))
         .collect();
 
-    let width = most_common(
-        &payments
-            .iter()
-            .map(|at| said(&rows[*at]))
-            .collect::<Vec<_>>(),
-    );
-    let first = *payments.iter().find(|at| said(&rows[**at]) >= width)?;
+    let widths: Vec<_> = payments
+        .iter()
+        .map(|index| count_filled(&rows[*index]))
+        .collect();
+    let width = most_common(&widths);
+    let first = *payments
+        .iter()
+        .find(|index| count_filled(&rows[**index]) >= width)?;
 
     // A line of the preamble may have a day and a number too, but most payments are below the
     // header.
     let end = first.max(payments[payments.len() / 2]);
-    let may_be = |at: &usize| {
-        said(&rows[*at]) >= width.saturating_sub(1).max(2) && !rows[*at].iter().any(is_value)
+    let may_be_header = |index: &usize| {
+        count_filled(&rows[*index]) >= width.saturating_sub(1).max(2)
+            && !rows[*index].iter().any(is_value)
     };
-    Some((
-        payments.len(),
-        (0..end)
-            .filter(may_be)
-            .rev()
-            .max_by_key(|at| said(&rows[*at])),
-    ))
+    let header = (0..end)
+        .filter(may_be_header)
+        .rev()
+        .max_by_key(|index| count_filled(&rows[*index]));
+    Some((payments.len(), header))
 }
 
 /// The first of the rows with the most known titles.
@@ -350,7 +367,7 @@ fn by_names<'c>(candidates: &'c [Candidate], known: &Known) -> Option<&'c Candid
         .map(|candidate| (known.score(&candidate.bare), candidate));
     scored
         .max_by_key(|(score, _)| *score)
-        .filter(|((_, names), _)| *names > 1)
+        .filter(|(score, _)| score.known_titles > 1)
         .map(|(_, found)| found)
 }
 
@@ -363,7 +380,7 @@ pub(super) fn is_value(cell: &str) -> bool {
     }
     numbers.observe(cell);
     numbers != Numbers::default()
-        || (cell.len() > 7 && Days::in_order(true).date(cell, Some(20)).is_some())
+        || (cell.len() > 7 && Days::DAY_FIRST.date(cell, Some(20)).is_some())
 }
 
 /// The widths of the first rows. A comment line has width 0.

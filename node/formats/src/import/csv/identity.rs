@@ -47,15 +47,15 @@ pub(super) fn letters(text: &str) -> String {
     plain.flat_map(char::to_lowercase).collect()
 }
 
-/// A row's place among the rows that are like it.
+/// A row's position among the rows that resemble it.
 #[derive(Clone, Copy, Default)]
 struct Rank {
     key: Short,
     /// The digest in its id.
     told: Short,
-    /// Its number among the rows with its key, and among those that also have its content. Both
-    /// begin at 1.
+    /// Its number among the rows with its key, from 1.
     equal: u32,
+    /// Its number among the rows that also have its content, from 1.
     same: u32,
 }
 
@@ -66,17 +66,17 @@ pub(super) fn take_settled(
     mut drafts: RowDrafts,
     collected: &mut Collected,
 ) -> Result<(), ImportError> {
-    let named = Schema::of(kind).filter(|schema| !schema.key.is_empty());
+    let keyed_schema = Schema::of(kind).filter(|schema| !schema.key.is_empty());
     let (ranks, order) = ranks(&drafts);
-    let mut ids = contested_ids(named, &drafts, &ranks, order);
+    let mut ids = contested_ids(keyed_schema, &drafts, &ranks, order);
     for (index, rank) in ranks.into_iter().enumerate() {
         drafts.free_before(index);
         let (draft, fields) = drafts.with_fields(index);
-        let place = Position::Line(draft.line);
+        let position = Position::Line(draft.line);
         let id = match ids.remove(&index) {
             Some(id) => id,
-            None if named.is_some() => {
-                collected.skip(place, Reason::SameRow {});
+            None if keyed_schema.is_some() => {
+                collected.skip(position, Reason::SameRow {});
                 continue;
             }
             None => {
@@ -85,7 +85,7 @@ pub(super) fn take_settled(
             }
         };
 
-        let likely = if named.is_some() {
+        let likely = if keyed_schema.is_some() {
             people(&fields)
         } else {
             vec![format!("row:{}:{}", rank.key, rank.equal)]
@@ -102,7 +102,7 @@ pub(super) fn take_settled(
                 identity,
                 about,
             },
-            place,
+            position,
         )?;
     }
     Ok(())
@@ -115,10 +115,10 @@ fn ranks(drafts: &RowDrafts) -> (Vec<Rank>, Vec<u32>) {
     let mut keys = Vec::with_capacity(drafts.len());
     for (index, draft) in (0_u32..).zip(drafts.iter()) {
         let key = key(&draft).half();
-        let told = given(&draft).map_or(key, |given| Digest::of([given]).half());
+        let id_digest = given(&draft).map_or(key, |given| Digest::of([given]).half());
         ranks.push(Rank {
             key: key.short(),
-            told: told.short(),
+            told: id_digest.short(),
             equal: 1,
             same: 1,
         });
@@ -127,17 +127,20 @@ fn ranks(drafts: &RowDrafts) -> (Vec<Rank>, Vec<u32>) {
 
     keys.sort_unstable();
     let content = |index: u32| drafts.get(index as usize).content;
-    for equal in keys
-        .chunk_by_mut(|one, other| one.0 == other.0)
-        .filter(|equal| equal.len() > 1)
-    {
-        equal.sort_by_cached_key(|(_, index)| content(*index));
-        for pair in equal.windows(2) {
-            let before = ranks[pair[0].1 as usize];
-            let rank = &mut ranks[pair[1].1 as usize];
-            rank.equal = before.equal + 1;
-            rank.same = if content(pair[0].1) == content(pair[1].1) {
-                before.same + 1
+    for group in keys.chunk_by_mut(|(key, _), (next_key, _)| key == next_key) {
+        if group.len() == 1 {
+            continue;
+        }
+
+        group.sort_by_cached_key(|(_, index)| content(*index));
+        for pair in group.windows(2) {
+            let (_, previous) = pair[0];
+            let (_, current) = pair[1];
+            let previous_rank = ranks[previous as usize];
+            let rank = &mut ranks[current as usize];
+            rank.equal = previous_rank.equal + 1;
+            rank.same = if content(previous) == content(current) {
+                previous_rank.same + 1
             } else {
                 1
             };
@@ -149,7 +152,7 @@ fn ranks(drafts: &RowDrafts) -> (Vec<Rank>, Vec<u32>) {
 /// The ids of the rows that may want the same one as another: named rows, and those that share
 /// their digest.
 fn contested_ids(
-    named: Option<&Schema>,
+    keyed_schema: Option<&Schema>,
     drafts: &RowDrafts,
     ranks: &[Rank],
     order: Vec<u32>,
@@ -161,11 +164,12 @@ fn contested_ids(
         .filter(|pair| pair[0] == pair[1])
         .map(|pair| pair[0])
         .collect();
+
     let mut ids = Ids::default();
-    let id = |index: usize| match named {
+    let assign_id = |index: usize| match keyed_schema {
         Some(_) => {
             let (draft, fields) = drafts.with_fields(index);
-            Some((index, ids.give(named, &fields, None, draft.content)?))
+            Some((index, ids.give(keyed_schema, &fields, None, draft.content)?))
         }
         None => {
             shared.binary_search(&ranks[index].told).ok()?;
@@ -176,7 +180,7 @@ fn contested_ids(
     order
         .into_iter()
         .map(|index| index as usize)
-        .filter_map(id)
+        .filter_map(assign_id)
         .collect()
 }
 
@@ -188,6 +192,7 @@ fn base(draft: &RowDraft<'_>, rank: Rank) -> String {
     )
 }
 
+/// The identity that the row's own identifier gives it, if it has one.
 fn given(draft: &RowDraft<'_>) -> Option<String> {
     let (title, value) = draft.given?;
     // The two sides of a transfer between one's own accounts may share an identifier.
@@ -195,8 +200,12 @@ fn given(draft: &RowDraft<'_>) -> Option<String> {
         .paid
         .map(|paid| paid.is_marked_out)
         .or(draft.amount.map(Decimal::is_negative));
-    let way = is_out.map_or("", |is_out| if is_out { "-" } else { "+" });
-    Some(format!("{title}:{}:{way}:{value}", draft.account))
+    let sign = match is_out {
+        Some(true) => "-",
+        Some(false) => "+",
+        None => "",
+    };
+    Some(format!("{title}:{}:{sign}:{value}", draft.account))
 }
 
 /// Adds the natural keys of a row's content to those that it has.
@@ -223,7 +232,7 @@ fn identity(draft: &RowDraft<'_>, Rank { same, .. }: Rank, mut likely: Vec<Strin
 
 /// The digest of a row's identifying fields.
 fn key(draft: &RowDraft<'_>) -> Digest {
-    let Some(told_by) = draft.told_by else {
+    let Some(text) = draft.told_by else {
         return draft.content;
     };
 
@@ -231,30 +240,24 @@ fn key(draft: &RowDraft<'_>) -> Digest {
         .amount
         .map(|amount| amount.to_string())
         .unwrap_or_default();
-    Digest::of([
-        draft.day.unwrap_or_default(),
-        draft.account,
-        &amount,
-        told_by,
-    ])
+    Digest::of([draft.day.unwrap_or_default(), draft.account, &amount, text])
 }
 
 /// One identity for the name with the email address, and one for the name with the phone number.
 fn people(fields: &[(FieldName, Value)]) -> Vec<String> {
     let name = name_of(fields);
-    let telling = TELLING
+    TELLING
         .into_iter()
-        .filter_map(|telling| Some((telling, text_of(fields, telling)?)));
-    telling
-        .map(|(telling, value)| {
+        .filter_map(|field| Some((field, text_of(fields, field)?)))
+        .map(|(field, value)| {
             let digits: String = value.chars().filter(char::is_ascii_digit).collect();
             let last = &digits[digits.len().saturating_sub(PHONE_DIGITS)..];
-            let value = if telling == "phone" {
+            let value = if field == "phone" {
                 last.to_owned()
             } else {
                 value.trim().to_lowercase()
             };
-            format!("{telling}:{value}:{name}")
+            format!("{field}:{value}:{name}")
         })
         .collect()
 }

@@ -246,7 +246,10 @@ impl Topic {
 }
 
 impl TableMap {
-    /// Parses a map file. The error message is in English.
+    /// Parses a map file, which is TOML.
+    ///
+    /// # Errors
+    /// A message in English if the text is malformed, or if its settings contradict each other.
     pub fn parse(text: &str) -> Result<Self, String> {
         let map: Self = toml::from_str(text).map_err(|error| error.message().trim().to_owned())?;
         if map.separator.is_some_and(|separator| {
@@ -276,48 +279,40 @@ impl TableMap {
     /// The map as a file. The lines of these topics are marked with `# ?` and the other possible
     /// answers.
     #[must_use]
-    pub fn to_text(&self, open: &[Topic]) -> String {
-        let marked = |line: &str| {
+    pub fn to_text(&self, unsure: &[Topic]) -> String {
+        let mark_line = |line: &str| {
             let key = match line.split(' ').next().unwrap_or_default() {
                 "debit" => "amount",
                 "description" => "counterparty",
                 key => key,
             };
-            let Some(topic) = open.iter().find(|topic| topic.key() == key) else {
+            let Some(topic) = unsure.iter().find(|topic| topic.key() == key) else {
                 return format!("{line}\n");
             };
 
-            let words = topic.words().iter().map(|word| format!(" \"{word}\""));
-            format!(
-                "{line}  # ?{}\n",
-                words
-                    .filter(|word| !line.ends_with(word))
-                    .collect::<String>()
-            )
+            let quoted = topic.words().iter().map(|answer| format!(" \"{answer}\""));
+            let alternatives: String = quoted.filter(|answer| !line.ends_with(answer)).collect();
+            format!("{line}  # ?{alternatives}\n")
         };
         toml::to_string(self)
             .unwrap_or_default()
             .lines()
-            .map(marked)
+            .map(mark_line)
             .collect()
     }
 
     /// The map's answer to a topic, if that is one of [`Topic::words`].
     #[must_use]
     pub fn word(&self, topic: Topic) -> Option<String> {
-        Some(
-            toml::Table::try_from(self)
-                .ok()?
-                .get(&topic.key())?
-                .as_str()?
-                .to_owned(),
-        )
+        let keys = toml::Table::try_from(self).ok()?;
+        let answer = keys.get(&topic.key())?.as_str()?;
+        Some(answer.to_owned())
     }
 
     /// Sets the answer to a topic. An invalid word changes nothing.
-    pub fn set_word(&mut self, topic: Topic, word: &str) {
+    pub fn set_word(&mut self, topic: Topic, answer: &str) {
         let mut keys = toml::Table::try_from(&*self).unwrap_or_default();
-        keys.insert(topic.key(), word.into());
+        keys.insert(topic.key(), answer.into());
         if let Ok(map) = keys.try_into() {
             *self = map;
         }
@@ -342,8 +337,9 @@ impl TableMap {
     /// Sets the column of a field, or clears it with `None`.
     pub fn set_column(&mut self, field: &str, column: Option<Column>) {
         self.columns.retain(|name, _| name.as_str() != field);
-        self.columns
-            .extend(FieldName::parse(field).ok().zip(column));
+        if let (Ok(field), Some(column)) = (FieldName::parse(field), column) {
+            self.columns.insert(field, column);
+        }
     }
 
     pub(super) fn has_amounts(&self) -> bool {
@@ -355,7 +351,8 @@ impl TableMap {
     pub(in crate::import) fn day_order(&self) -> Option<Days> {
         self.days.map(|order| match order {
             DayOrder::Ymd => Days::year_first(),
-            other => Days::in_order(other == DayOrder::Dmy),
+            DayOrder::Dmy => Days::DAY_FIRST,
+            DayOrder::Mdy => Days::MONTH_FIRST,
         })
     }
 

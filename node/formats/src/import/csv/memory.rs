@@ -53,9 +53,9 @@ impl TableMaps {
     }
 
     /// Whether any table of this layout used a plus for money out.
-    pub(super) fn turns(&self, wanted: &str) -> bool {
+    pub(super) fn turns(&self, table_layout: &str) -> bool {
         self.maps
             .iter()
-            .any(|(shape, map)| layout(shape) == wanted && map.signs == Some(Sign::PlusIsOut))
+            .any(|(shape, map)| layout(shape) == table_layout && map.signs == Some(Sign::PlusIsOut))
     }
 }

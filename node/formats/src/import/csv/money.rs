@@ -16,7 +16,10 @@ use super::{
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Amounts {
     /// One column, and perhaps another that gives each amount's direction.
-    Together { amount: usize, way: Option<usize> },
+    Together {
+        amount: usize,
+        way: Option<usize>,
+    },
     /// One column for each direction.
     Apart {
         debit: Option<usize>,
@@ -52,6 +55,15 @@ pub(super) fn is_zero(number: Decimal) -> bool {
     number == Decimal::new(0, 0)
 }
 
+/// The absolute value.
+pub(super) fn magnitude(number: Decimal) -> Decimal {
+    if number.is_negative() {
+        number.negated()
+    } else {
+        number
+    }
+}
+
 /// How many minus signs a row has, and which of its columns without a title hold a number that is
 /// not zero.
 fn form(columns: &[Column], cells: &StringRecord) -> u64 {
@@ -64,10 +76,12 @@ fn form(columns: &[Column], cells: &StringRecord) -> u64 {
         .zip(cells)
         .filter(|(column, _)| column.plain.is_empty())
         .take(48);
-    untitled.fold(0, |form, (_, cell)| {
-        form << 1 | u64::from(cell.contains(|digit| matches!(digit, '1'..='9')))
-    }) << 16
-        | minus
+    let mut non_zero_bits = 0;
+    for (_, cell) in untitled {
+        let is_non_zero = cell.contains(|digit| matches!(digit, '1'..='9'));
+        non_zero_bits = (non_zero_bits << 1) | u64::from(is_non_zero);
+    }
+    (non_zero_bits << 16) | minus
 }
 
 impl Amounts {
@@ -83,14 +97,11 @@ impl Amounts {
 impl Money {
     /// Marks the amount columns as decimals.
     pub(super) fn are_decimals(&self, columns: &mut Columns) {
-        let own = columns
-            .0
-            .iter_mut()
-            .enumerate()
-            .filter(|(index, _)| self.amounts.takes(*index));
-        for (_, column) in own {
-            column.value_type = Some(Type::Decimal);
-            column.is_amount = true;
+        for (index, column) in columns.iter_mut().enumerate() {
+            if self.amounts.takes(index) {
+                column.value_type = Some(Type::Decimal);
+                column.is_amount = true;
+            }
         }
     }
 
@@ -102,7 +113,7 @@ impl Money {
             Amounts::Together { amount, .. } => [Some(amount), None],
             Amounts::Apart { debit, credit } => [debit, credit],
         };
-        both.into_iter().flatten().map(|index| &columns.0[index])
+        both.into_iter().flatten().map(|index| &columns[index])
     }
 
     pub(super) fn titled_currency(&self, columns: &Columns) -> Option<&'static str> {
@@ -116,27 +127,28 @@ impl Money {
         &self,
         cells: &'r StringRecord,
     ) -> impl Iterator<Item = &'r str> + use<'r> {
-        let of = |column: usize| cells.get(column);
+        let cell = |column: usize| cells.get(column);
         let both = match self.amounts {
-            Amounts::Together { amount, .. } => [of(amount), None],
-            Amounts::Apart { debit, credit } => [debit.and_then(of), credit.and_then(of)],
+            Amounts::Together { amount, .. } => [cell(amount), None],
+            Amounts::Apart { debit, credit } => [debit.and_then(cell), credit.and_then(cell)],
         };
         both.into_iter()
             .flatten()
             .filter(|cell| !WORDS.cells.is_nothing(cell))
     }
 
+    /// Reads the amount and the fee of a row. Returns `None` if its amount is not a number.
     pub(super) fn of(&self, columns: &[Column], cells: &StringRecord) -> Option<Paid> {
-        let read = |column: usize| columns[column].numbers.amount(cells.get(column)?);
+        let parse = |column: usize| columns[column].numbers.amount(cells.get(column)?);
         let form = form(columns, cells);
         let fee = self
             .fee
-            .and_then(read)
+            .and_then(parse)
             .map(Amount::signed)
             .filter(|fee| !is_zero(*fee));
         match self.amounts {
             Amounts::Together { amount, way } => {
-                let mut amount = read(amount)?;
+                let mut amount = parse(amount)?;
                 let word = match way {
                     Some(way) if amount.way.is_none() => cells.get(way).unwrap_or_default(),
                     _ => "",
@@ -158,32 +170,33 @@ impl Money {
                 })
             }
             Amounts::Apart { debit, credit } => {
-                let out = debit.and_then(read);
-                let into = credit.and_then(read);
+                let debited = debit.and_then(parse);
+                let credited = credit.and_then(parse);
                 // A zero next to an unreadable cell must not be taken for the amount.
-                if out.iter().chain(&into).count() < self.cells(cells).count() {
+                if debited.iter().chain(&credited).count() < self.cells(cells).count() {
                     return None;
                 }
 
-                let measure = out.and_then(|out| out.measure).or_else(|| into?.measure);
-                let counts = |amount: &Amount| !is_zero(amount.size);
-                let (size, is_negative, way) = match (out.filter(counts), into.filter(counts)) {
-                    (Some(out), None) => (out.size, out.is_negative, Some(Way::Out)),
-                    (None, Some(into)) => (into.size, into.signed().is_negative(), Some(Way::In)),
-                    (Some(out), Some(into)) => {
-                        let sum = out.size.negated().plus(into.signed())?;
-                        (
-                            if sum.is_negative() {
-                                sum.negated()
-                            } else {
-                                sum
-                            },
-                            sum.is_negative(),
-                            None,
-                        )
-                    }
-                    (None, None) => (out.or(into)?.size, false, None),
-                };
+                let measure = debited
+                    .and_then(|debited| debited.measure)
+                    .or_else(|| credited?.measure);
+                let is_non_zero = |amount: &Amount| !is_zero(amount.size);
+                let (size, is_negative, way) =
+                    match (debited.filter(is_non_zero), credited.filter(is_non_zero)) {
+                        (Some(debited), None) => {
+                            (debited.size, debited.is_negative, Some(Way::Out))
+                        }
+                        (None, Some(credited)) => (
+                            credited.size,
+                            credited.signed().is_negative(),
+                            Some(Way::In),
+                        ),
+                        (Some(debited), Some(credited)) => {
+                            let sum = debited.size.negated().plus(credited.signed())?;
+                            (magnitude(sum), sum.is_negative(), None)
+                        }
+                        (None, None) => (debited.or(credited)?.size, false, None),
+                    };
 
                 let amount = Amount {
                     size,

@@ -11,10 +11,10 @@ use csv::StringRecord;
 
 use super::{
     balance,
-    columns::{Column, Columns},
+    columns::{Column, Columns, DAYS, Seen, is_money},
     map::Topic,
-    money::{Amounts, Money, is_zero},
-    table::{PAYMENT_TEXTS, Table},
+    money::{Amounts, Money, is_zero, magnitude},
+    table::{PAYMENT_TEXTS, READING_TOLD_BY, Table},
 };
 use crate::import::{
     ImportError,
@@ -29,116 +29,261 @@ const PROOF_ROWS_MAX: usize = 40;
 
 /// Parses a cell's number before the table's decimal separator is decided.
 fn number(columns: &Columns, row: &StringRecord, index: usize) -> Option<Decimal> {
-    Some(
-        columns.0[index]
-            .numbers
-            .or(Numbers::with_point('.'))
-            .amount(row.get(index)?)?
-            .signed(),
-    )
+    let format = columns[index].numbers.or(Numbers::with_point('.'));
+    let amount = format.amount(row.get(index)?)?;
+    Some(amount.signed())
 }
 
 fn size(columns: &Columns, row: &StringRecord, index: usize) -> Option<Decimal> {
-    let number = number(columns, row, index).filter(|number| !is_zero(*number))?;
-    Some(if number.is_negative() {
-        number.negated()
-    } else {
-        number
-    })
+    number(columns, row, index)
+        .filter(|value| !is_zero(*value))
+        .map(magnitude)
 }
 
 /// Finds the amount columns and the balance column, if the balance follows from the amounts in most
 /// rows.
 pub(super) fn proven(columns: &Columns, sample: &[StringRecord]) -> Option<(Amounts, usize)> {
     let rows = &sample[..sample.len().min(PROOF_ROWS_MAX)];
-    let all = (0..columns.0.len())
-        .filter(|index| columns.0[*index].seen.are_figures())
-        .take(PROOF_COLUMNS_MAX);
-    let cells =
-        |read: &dyn Fn(&StringRecord) -> Option<Decimal>| rows.iter().map(read).collect::<Vec<_>>();
-    let all: Vec<_> = all
-        .map(|index| (index, cells(&|row| number(columns, row, index))))
+    let numeric: Vec<(usize, Values)> = (0..columns.len())
+        .filter(|index| columns[*index].seen.are_figures())
+        .take(PROOF_COLUMNS_MAX)
+        .map(|index| {
+            (
+                index,
+                rows.iter().map(|row| number(columns, row, index)).collect(),
+            )
+        })
         .collect();
-    let mut choices = Vec::new();
 
-    for (amount, numbers) in &all {
-        let amounts = Amounts::Together {
-            amount: *amount,
-            way: None,
-        };
-        choices.push((amounts, numbers.clone()));
-        choices.push((
-            amounts,
-            numbers
+    let mut best = None;
+    let mut best_score = (0, 0);
+    for (amount_columns, amounts) in amount_candidates(columns, rows, &numeric) {
+        let non_zero = amounts
+            .iter()
+            .flatten()
+            .filter(|amount| !is_zero(**amount))
+            .count();
+        for (balance_index, balances) in &numeric {
+            if amount_columns.takes(*balance_index) {
+                continue;
+            }
+
+            let lines = amounts
                 .iter()
-                .map(|number| number.map(Decimal::negated))
-                .collect(),
-        ));
-    }
+                .zip(balances)
+                .filter_map(|(amount, balance)| {
+                    Some(balance::Line {
+                        line: 0,
+                        account: "",
+                        amount: (*amount)?,
+                        balance: *balance,
+                    })
+                });
+            let (consistent, steps) = balance::holding(lines);
 
-    for (debit, credit) in all
-        .iter()
-        .flat_map(|(debit, _)| all.iter().map(move |(credit, _)| (*debit, *credit)))
-    {
-        let amount = |row: &StringRecord| {
-            size(columns, row, debit)
-                .map(Decimal::negated)
-                .or(size(columns, row, credit))
-        };
-        if take_turns(columns, rows, debit, credit) {
-            choices.push((
-                Amounts::Apart {
-                    debit: Some(debit),
-                    credit: Some(credit),
-                },
-                cells(&amount),
-            ));
-        }
-    }
-
-    let mut best = ((0, 0), None);
-    for (amounts, numbers) in &choices {
-        for (at, balances) in all.iter().filter(|(at, _)| !amounts.takes(*at)) {
-            let line = |(amount, balance): (&Option<Decimal>, &Option<Decimal>)| {
-                Some(balance::Line {
-                    line: 0,
-                    account: "",
-                    amount: (*amount)?,
-                    balance: *balance,
-                })
-            };
-            let (holding, links) = balance::holding(numbers.iter().zip(balances).filter_map(line));
-
-            // No balance confirms the first row, so between two consistent readings the one with
+            // No balance confirms the first row, so between two consistent candidates the one with
             // more amounts wins.
-            let score = (
-                holding,
-                numbers
-                    .iter()
-                    .flatten()
-                    .filter(|number| !is_zero(**number))
-                    .count(),
-            );
-
-            if holding > 0 && score > best.0 && holding * 4 >= links * 3 {
-                best = (score, Some((*amounts, *at)));
+            let score = (consistent, non_zero);
+            if consistent > 0 && score > best_score && consistent * 4 >= steps * 3 {
+                best_score = score;
+                best = Some((amount_columns, *balance_index));
             }
         }
     }
-    best.1
+    best
+}
+
+/// One number for each row, where it has one.
+type Values = Vec<Option<Decimal>>;
+
+/// Lists each way to read amounts from the `numeric` columns: one column with either sign, or two
+/// that alternate.
+fn amount_candidates(
+    columns: &Columns,
+    rows: &[StringRecord],
+    numeric: &[(usize, Values)],
+) -> Vec<(Amounts, Values)> {
+    let mut candidates = Vec::new();
+    for (index, values) in numeric {
+        let single = Amounts::Together {
+            amount: *index,
+            way: None,
+        };
+        let negated = values.iter().map(|value| value.map(Decimal::negated));
+        candidates.push((single, values.clone()));
+        candidates.push((single, negated.collect()));
+    }
+
+    for &(debit, _) in numeric {
+        for &(credit, _) in numeric {
+            if !take_turns(columns, rows, debit, credit) {
+                continue;
+            }
+
+            let split = Amounts::Apart {
+                debit: Some(debit),
+                credit: Some(credit),
+            };
+            let amounts = rows.iter().map(|row| {
+                let money_out = size(columns, row, debit).map(Decimal::negated);
+                money_out.or(size(columns, row, credit))
+            });
+            candidates.push((split, amounts.collect()));
+        }
+    }
+    candidates
 }
 
 /// Whether both columns have amounts, and never in the same row.
-fn take_turns(columns: &Columns, rows: &[StringRecord], one: usize, other: usize) -> bool {
-    let has = |row: &StringRecord, index| size(columns, row, index).is_some();
-    [one, other]
+fn take_turns(columns: &Columns, rows: &[StringRecord], first: usize, second: usize) -> bool {
+    let has_amount = |row: &StringRecord, index| size(columns, row, index).is_some();
+    [first, second]
         .iter()
-        .all(|index| rows.iter().any(|row| has(row, *index)))
-        && !rows.iter().any(|row| has(row, one) && has(row, other))
+        .all(|index| rows.iter().any(|row| has_amount(row, *index)))
+        && !rows
+            .iter()
+            .any(|row| has_amount(row, first) && has_amount(row, second))
+}
+
+/// How likely a column is to give the direction of each payment. A greater score is better.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct DirectionScore {
+    is_certain: bool,
+    has_both_directions: bool,
+    /// Whether all values are markers such as `DR`, rather than payment types.
+    are_markers: bool,
+}
+
+impl DirectionScore {
+    /// Returns `None` if the column can't be the one.
+    fn rate(column: &Column, has_negative_amounts: bool) -> Option<Self> {
+        let values = column.seen.values();
+        let is_titled = column.is_direction();
+
+        // `-` without `+` is a blank, and `C` alone may be "cleared".
+        let dash_counts = is_titled || values.iter().any(|value| value == "+");
+        let count = |direction| {
+            values
+                .iter()
+                .filter(|value| dash_counts || *value != "-")
+                .filter(|value| Way::of_column(value) == Some(direction))
+                .count()
+        };
+        let outgoing = count(Way::Out);
+        let incoming = count(Way::In);
+        let has_both_directions = outgoing > 0 && incoming > 0;
+        let is_meaningful = is_titled
+            || has_both_directions
+            || values.iter().any(|value| value.chars().count() > 1);
+        let field = column.name.as_ref().map(|name| name.as_str());
+        let is_text = matches!(field, Some("description" | "counterparty"));
+        if outgoing + incoming == 0 || !is_meaningful || is_text {
+            return None;
+        }
+
+        // A word such as `Credit` in every row may be the type of the card.
+        let are_markers = values.iter().all(|value| Way::of(value).is_some());
+        let marks_some_rows = column.seen.blank > 0 && are_markers;
+        let is_certain =
+            outgoing + incoming == values.len() && (is_titled || outgoing > 0 || marks_some_rows);
+
+        // Signs take precedence, unless the column clearly distinguishes the two directions.
+        let overrides_signs = is_certain && (is_titled || has_both_directions || marks_some_rows);
+        if has_negative_amounts && !overrides_signs {
+            return None;
+        }
+        Some(Self {
+            is_certain,
+            has_both_directions,
+            are_markers,
+        })
+    }
 }
 
 impl Table<'_> {
-    pub(super) fn find_roles(&mut self, schema: &Schema) -> Result<(), ImportError> {
+    /// Assigns a field to each column, decides the formats of its cells, and finds the columns that
+    /// date and identify a row. Fails if a column that the map names is missing.
+    pub(super) fn assign_columns(&mut self) -> Result<(), ImportError> {
+        self.assign_fields()?;
+        if let Some(money) = &self.money {
+            money.are_decimals(&mut self.columns);
+        }
+        self.columns
+            .agree(&mut self.map, &self.sample, &mut self.unsure);
+
+        self.when = match self.schema {
+            // Named records need no date.
+            Some(schema) if !schema.key.is_empty() => None,
+            Some(_) => DAYS.iter().find_map(|field| self.columns.of(field)),
+            None => self
+                .columns
+                .iter()
+                .position(|column| column.seen.are_days()),
+        };
+        if self.money.is_some() {
+            self.states = (0..self.columns.len())
+                .filter(|index| self.is_status_column(*index))
+                .collect();
+        }
+        self.told_by = self.find_identifying_columns();
+        Ok(())
+    }
+
+    fn assign_fields(&mut self) -> Result<(), ImportError> {
+        self.columns.follow(&self.map, self.schema)?;
+        if let Some(schema) = self.schema {
+            self.columns.name_known(schema, &self.map);
+            if is_money(schema) {
+                self.find_payment_columns(schema)?;
+            } else if schema.key.is_empty() && !self.columns.have_days() {
+                self.columns.infer(schema, "date", Seen::are_days);
+            }
+            if schema.kind.as_str() == "consumption" {
+                self.find_meter(schema);
+            }
+        }
+
+        self.columns.name_rest(self.schema, &self.map);
+        Ok(())
+    }
+
+    /// Whether a column says if a payment is booked, pending or cancelled.
+    fn is_status_column(&self, index: usize) -> bool {
+        let column = &self.columns[index];
+        let is_text = PAYMENT_TEXTS
+            .iter()
+            .chain(&["category", "date"])
+            .any(|field| self.columns.of(field) == Some(index));
+        let is_status =
+            |value: &String| WORDS.cells.is_undone(value) || WORDS.cells.is_pending(value);
+        let has_status = column.seen.values().iter().any(is_status);
+        WORDS.columns.state.contains(&column.plain) || (has_status && !is_text)
+    }
+
+    fn find_identifying_columns(&self) -> Vec<usize> {
+        let indices_of = |fields: &[&str]| -> Vec<usize> {
+            fields
+                .iter()
+                .filter_map(|field| self.columns.of(field))
+                .collect()
+        };
+        match (&self.money, self.schema) {
+            (Some(_), _) => {
+                let texts = indices_of(&PAYMENT_TEXTS);
+                if texts.is_empty() {
+                    self.columns.longest_text().into_iter().collect()
+                } else {
+                    texts
+                }
+            }
+            (None, Some(schema)) if schema.kind.as_str() == "consumption" => {
+                indices_of(&READING_TOLD_BY)
+            }
+            (None, _) => Vec::new(),
+        }
+    }
+
+    fn find_payment_columns(&mut self, schema: &Schema) -> Result<(), ImportError> {
         self.find_date(schema);
         let Some(mut amounts) = self.find_amounts(schema)? else {
             self.unsure.insert(Topic::Amount);
@@ -162,7 +307,7 @@ impl Table<'_> {
     /// answer.
     pub(super) fn ask_columns(&mut self, topics: &[Topic]) {
         for topic in topics {
-            let may_be = |(index, column): (usize, &Column)| match topic {
+            let may_answer = |(index, column): (usize, &Column)| match topic {
                 _ if self.takes(index) => false,
                 Topic::Credit => {
                     column.seen.are_figures()
@@ -180,7 +325,7 @@ impl Table<'_> {
                 }
             };
             if self.map.column(&topic.key()).is_none()
-                && self.columns.0.iter().enumerate().any(may_be)
+                && self.columns.iter().enumerate().any(may_answer)
             {
                 self.unsure.insert(*topic);
             }
@@ -189,12 +334,13 @@ impl Table<'_> {
 
     /// The columns that have no field yet and qualify.
     fn free(&self, qualifies: impl Fn(&Column) -> bool) -> Vec<usize> {
-        let all = self.columns.0.iter().enumerate();
+        let all = self.columns.iter().enumerate();
         all.filter(|(_, column)| column.name.is_none() && qualifies(column))
             .map(|(index, _)| index)
             .collect()
     }
 
+    /// The index of the column that the map names for a field. Fails if the table lacks it.
     fn mapped(&self, field: &str) -> Result<Option<usize>, ImportError> {
         match self.map.column(field) {
             Some(column) if self.map.has_column(field) => self.columns.mapped(column).map(Some),
@@ -225,11 +371,12 @@ impl Table<'_> {
         }
     }
 
+    /// Finds the amount columns by the map, else by their titles, else by their cells.
     fn find_amounts(&mut self, schema: &Schema) -> Result<Option<Amounts>, ImportError> {
         let titled = self.columns.of("amount");
         let debit = self.mapped("debit")?;
         let credit = self.mapped("credit")?;
-        let said = match (debit, credit) {
+        let by_map = match (debit, credit) {
             (None, None) => self
                 .mapped("amount")?
                 .map(|amount| Amounts::Together { amount, way: None }),
@@ -239,34 +386,34 @@ impl Table<'_> {
             }),
         };
 
-        if let (Some(Amounts::Apart { .. }), Some(titled)) = (said, titled) {
-            self.columns.0[titled].name = None;
-            self.columns.0[titled].is_amount = false;
+        if let (Some(Amounts::Apart { .. }), Some(titled)) = (by_map, titled) {
+            self.columns[titled].name = None;
+            self.columns[titled].is_amount = false;
             self.map.set_column("amount", None);
         }
 
-        let of_money = |names: &[String]| {
+        let find_numeric = |names: &[String]| {
             let fits = |index: &usize| {
-                self.columns.0[*index].seen.filled == 0
-                    || self.columns.0[*index].seen.fit(Type::Decimal)
+                self.columns[*index].seen.filled == 0
+                    || self.columns[*index].seen.fit(Type::Decimal)
             };
             self.columns.named(names).filter(fits)
         };
         let by_titles = match (
             titled,
-            of_money(&WORDS.columns.debit),
-            of_money(&WORDS.columns.credit),
+            find_numeric(&WORDS.columns.debit),
+            find_numeric(&WORDS.columns.credit),
         ) {
             (Some(amount), ..) => Some(Amounts::Together { amount, way: None }),
             (None, None, None) => None,
             (None, debit, credit) => Some(Amounts::Apart { debit, credit }),
         };
 
-        let amounts = match (said, by_titles) {
+        let amounts = match (by_map, by_titles) {
             (None, Some(amounts)) => Some(self.checked(amounts)),
             (Some(amounts), _) => {
-                if let Some((_, balance)) =
-                    proven(&self.columns, &self.sample).filter(|(proven, _)| *proven == amounts)
+                if let Some((confirmed, balance)) = proven(&self.columns, &self.sample)
+                    && confirmed == amounts
                 {
                     self.columns.assign(balance, schema, "balance");
                 }
@@ -288,13 +435,14 @@ impl Table<'_> {
         let rows = &self.sample[..];
         let mut others = self.free(|column| column.seen.are_figures());
         others.retain(|index| !amounts.takes(*index));
-        let rest = |own: usize| {
-            let is_money = |other: &usize| {
-                columns.0[*other].seen.may_be_money()
-                    && !columns.0[*other].has_word(&WORDS.cells.balance)
+        let find_complement = |own: usize| {
+            let holds_money = |other: &usize| {
+                columns[*other].seen.may_be_money()
+                    && !columns[*other].has_word(&WORDS.cells.balance)
             };
-            let has = |other: &usize| rows.iter().any(|row| size(columns, row, *other).is_some());
-            let apart = |other: &usize| {
+            let has_amounts =
+                |other: &usize| rows.iter().any(|row| size(columns, row, *other).is_some());
+            let never_overlaps = |other: &usize| {
                 rows.iter().all(|row| {
                     size(columns, row, own)
                         .and(size(columns, row, *other))
@@ -305,27 +453,27 @@ impl Table<'_> {
             others
                 .iter()
                 .copied()
-                .filter(is_money)
-                .filter(has)
-                .find(apart)
+                .filter(holds_money)
+                .filter(has_amounts)
+                .find(never_overlaps)
         };
 
-        let whole = match amounts {
+        let pair = match amounts {
             Amounts::Together { amount: debit, .. }
             | Amounts::Apart {
                 debit: Some(debit),
                 credit: None,
-            } => rest(debit).map(|credit| (debit, credit)),
+            } => find_complement(debit).map(|credit| (debit, credit)),
             Amounts::Apart {
                 debit: None,
                 credit: Some(credit),
-            } => rest(credit).map(|debit| (debit, credit)),
+            } => find_complement(credit).map(|debit| (debit, credit)),
             Amounts::Apart { .. } => None,
         };
 
-        if let Some((debit, credit)) = whole {
+        if let Some((debit, credit)) = pair {
             if let Amounts::Together { amount, .. } = amounts {
-                self.columns.0[amount].name = None;
+                self.columns[amount].name = None;
             }
             self.unsure.extend([Topic::Amount, Topic::Credit]);
             return Amounts::Apart {
@@ -345,9 +493,9 @@ impl Table<'_> {
                 size(columns, row, *other)
                     .is_some_and(|other| Some(other) != size(columns, row, amount))
             };
-            columns.0[*other].has_word(&WORDS.columns.amount) && rows.iter().any(differs)
+            columns[*other].has_word(&WORDS.columns.amount) && rows.iter().any(differs)
         };
-        let is_net = columns.0[amount].is_net() && columns.of("fee").is_some();
+        let is_net = columns[amount].is_net() && columns.of("fee").is_some();
         if !is_net
             && others.iter().any(competes)
             && proven(columns, rows).is_none_or(|(proven, _)| proven != amounts)
@@ -428,105 +576,80 @@ impl Table<'_> {
                 .and_then(|amount| number(columns, row, amount))
                 .is_some_and(Decimal::is_negative)
         };
-        let is_signed = self.sample.iter().any(is_signed);
-        let mut found = Vec::new();
+        let has_negative_amounts = self.sample.iter().any(is_signed);
 
-        for (index, column) in columns
-            .0
-            .iter()
-            .enumerate()
-            .filter(|(index, _)| Some(*index) != amount)
-        {
-            let values = column.seen.values();
-            let is_titled = column.is_direction();
-            // `-` without `+` is a blank, and `C` alone may be "cleared".
-            let counts = |value: &&String| {
-                *value != "-" || is_titled || values.iter().any(|value| value == "+")
-            };
-            let count = |way| {
-                values
-                    .iter()
-                    .filter(counts)
-                    .filter(|value| Way::of_column(value) == Some(way))
-                    .count()
-            };
-            let out = count(Way::Out);
-            let into = count(Way::In);
-            let is_telling = is_titled
-                || out.min(into) > 0
-                || values.iter().any(|value| value.chars().count() > 1);
-            let are_markers = values.iter().all(|value| Way::of(value).is_some());
+        // Of equally good columns, the first wins.
+        let best = (0..columns.len())
+            .filter(|index| Some(*index) != amount)
+            .filter_map(|index| {
+                Some((
+                    DirectionScore::rate(&columns[index], has_negative_amounts)?,
+                    index,
+                ))
+            })
+            .rev()
+            .max_by_key(|(score, _)| *score);
+        let Some((score, index)) = best else {
+            return Ok(None);
+        };
 
-            // A word such as `Credit` in every row may be the type of the card.
-            let is_sure = out + into == values.len()
-                && (is_titled || out > 0 || column.seen.blank > 0 && are_markers);
-            let is_text = column
-                .name
-                .as_ref()
-                .is_some_and(|name| matches!(name.as_str(), "description" | "counterparty"));
-
-            // Signs take precedence, unless the column clearly distinguishes the two directions.
-            let is_clear =
-                is_sure && (is_titled || out.min(into) > 0 || column.seen.blank > 0 && are_markers);
-            if out + into > 0 && is_telling && !is_text && (!is_signed || is_clear) {
-                found.push(((is_sure, out.min(into) > 0, are_markers), index));
-            }
-        }
-
-        let best = found.into_iter().rev().max_by_key(|(rank, _)| *rank);
-        if best.is_some_and(|((is_sure, ..), _)| !is_sure) {
+        if !score.is_certain {
             self.unsure.extend([Topic::Direction, Topic::Out]);
         }
-        Ok(best.map(|(_, index)| index))
+        Ok(Some(index))
     }
 
     /// Returns the direction of each value of the direction column, and adds the values to the
     /// map's lists.
     fn ways_of(&mut self, index: usize) -> Vec<(String, Way)> {
-        let values = self.columns.0[index].seen.values();
-        let lists = |list: &Option<Vec<String>>, value: &str| {
+        let values = self.columns[index].seen.values();
+        let is_listed = |list: &Option<Vec<String>>, value: &str| {
             list.iter()
                 .flatten()
                 .any(|listed| listed.trim().to_lowercase() == value.to_lowercase())
         };
-        let said = |value: &str| match (&self.map.out, &self.map.r#in) {
-            (out, _) if lists(out, value) => Some(Way::Out),
-            (_, into) if lists(into, value) => Some(Way::In),
+        let direction_of = |value: &str| match (&self.map.out, &self.map.r#in) {
+            (out, _) if is_listed(out, value) => Some(Way::Out),
+            (_, incoming) if is_listed(incoming, value) => Some(Way::In),
             (Some(_), None) => Some(Way::In),
             (None, Some(_)) => Some(Way::Out),
             _ => Way::of_column(value),
         };
-        let ways: Vec<_> = values
+        let directions: Vec<_> = values
             .iter()
-            .map(|value| (value.clone(), said(value)))
+            .map(|value| (value.clone(), direction_of(value)))
             .collect();
-        if values.is_empty() && self.columns.0[index].seen.filled > 0 {
+        if values.is_empty() && self.columns[index].seen.filled > 0 {
             self.unsure.insert(Topic::Direction);
         }
 
         // A list that fits no value is mistyped, or was made for another table.
         let is_unused = self.map.r#in.is_none()
             && self.map.out.as_ref().is_some_and(|out| !out.is_empty())
-            && ways.len() > 1
-            && ways.iter().all(|(_, way)| *way == Some(Way::In));
-        if is_unused || ways.iter().any(|(_, way)| way.is_none()) {
+            && directions.len() > 1
+            && directions
+                .iter()
+                .all(|(_, direction)| *direction == Some(Way::In));
+        if is_unused || directions.iter().any(|(_, direction)| direction.is_none()) {
             self.unsure.insert(Topic::Out);
         }
 
-        let ways: Vec<_> = ways
+        let directions: Vec<_> = directions
             .into_iter()
-            .map(|(value, way)| (value, way.unwrap_or(Way::Out)))
+            .map(|(value, direction)| (value, direction.unwrap_or(Way::Out)))
             .collect();
-        for (list, wanted) in [(&mut self.map.out, Way::Out), (&mut self.map.r#in, Way::In)] {
-            let new = ways
-                .iter()
-                .filter(|(value, way)| *way == wanted && !lists(list, value));
+        for (list, list_direction) in [(&mut self.map.out, Way::Out), (&mut self.map.r#in, Way::In)]
+        {
+            let new = directions.iter().filter(|(value, direction)| {
+                *direction == list_direction && !is_listed(list, value)
+            });
             let new: Vec<_> = new.map(|(value, _)| value.clone()).collect();
             list.get_or_insert_default().extend(new);
         }
-        ways
+        directions
     }
 
+    /// Finds the column that names the other party, or else one that describes the payment.
     fn find_payee(&mut self, schema: &Schema, amounts: Amounts) {
         let way = match amounts {
             Amounts::Together { way, .. } => way,
@@ -538,16 +661,16 @@ impl Table<'_> {
         let is_filled = |field: &str| {
             columns
                 .of(field)
-                .is_some_and(|index| columns.0[index].seen.filled > 0)
+                .is_some_and(|index| columns[index].seen.filled > 0)
         };
 
         let titled = texts.iter().copied().find(|index| {
-            let column = &columns.0[*index];
+            let column = &columns[*index];
             // A name that is the same in every row, or comes next to a payee column, is the account
             // holder's.
             let has_own_title = columns
                 .of("counterparty")
-                .is_some_and(|own| columns.0[own].plain != "counterparty");
+                .is_some_and(|own| columns[own].plain != "counterparty");
             let is_holder = has_own_title || column.seen.is_constant() && is_filled("description");
             let is_payee = column.has_word(&WORDS.columns.payee)
                 && !column.has_word(&WORDS.columns.not_a_name);
@@ -560,7 +683,7 @@ impl Table<'_> {
             && !is_filled("counterparty")
         {
             if let Some(empty) = self.columns.of("counterparty") {
-                self.columns.0[empty].name = None;
+                self.columns[empty].name = None;
             }
             self.columns.assign(titled, schema, "counterparty");
         }
@@ -576,8 +699,8 @@ impl Table<'_> {
         }
 
         // A description that never changes describes the account.
-        let column = |index: &usize| &self.columns.0[*index];
-        let is_idle = self.columns.of("counterparty").is_none()
+        let column = |index: &usize| &self.columns[*index];
+        let is_description_constant = self.columns.of("counterparty").is_none()
             && self
                 .columns
                 .of("description")
@@ -585,7 +708,7 @@ impl Table<'_> {
         let varying = texts
             .iter()
             .copied()
-            .filter(|index| is_idle && !column(index).seen.is_constant());
+            .filter(|index| is_description_constant && !column(index).seen.is_constant());
         if let Some(longest) = varying.max_by_key(|index| column(index).seen.letters) {
             self.columns.assign(longest, schema, "counterparty");
             self.unsure.insert(Topic::Counterparty);
@@ -596,8 +719,8 @@ impl Table<'_> {
 
         let rank = |index: &usize| {
             (
-                self.columns.0[*index].seen.values().len() != 1,
-                self.columns.0[*index].seen.letters,
+                self.columns[*index].seen.values().len() != 1,
+                self.columns[*index].seen.letters,
             )
         };
         if let Some(longest) = texts.iter().copied().max_by_key(rank) {
@@ -616,32 +739,32 @@ impl Table<'_> {
         }
 
         let others = self.free(|column| column.seen.are_currencies());
-        let values = |index: usize| self.columns.0[index].seen.values();
+        let values = |index: usize| self.columns[index].seen.values();
         let own = self.columns.of("currency").or(others.first().copied());
         let differs = |other: &usize| own.is_some_and(|own| values(own) != values(*other));
         let is_constant = |index: &usize| values(*index).len() == 1;
         let is_titled = self.columns.of("currency").is_some();
 
         // A titled currency belongs to the titled amount, which may not be the one that is taken.
-        let is_open = self.unsure.contains(&Topic::Amount) || self.map.has_amounts();
-        let is_unsure = others.iter().any(differs) && (!is_titled || is_open);
-        let all = || own.iter().chain(&others).copied();
-        let is_beside = |index: &usize| {
+        let is_amount_in_doubt = self.unsure.contains(&Topic::Amount) || self.map.has_amounts();
+        let is_unsure = others.iter().any(differs) && (!is_titled || is_amount_in_doubt);
+        let candidates = || own.iter().chain(&others).copied();
+        let follows_amount = |index: &usize| {
             index
                 .checked_sub(1)
                 .is_some_and(|before| self.takes(before))
         };
         let guess = if is_unsure {
-            all()
-                .find(is_beside)
-                .or_else(|| all().find(is_constant))
+            candidates()
+                .find(follows_amount)
+                .or_else(|| candidates().find(is_constant))
                 .or(own)
         } else {
             own
         };
 
         if let Some(titled) = self.columns.of("currency") {
-            self.columns.0[titled].name = None;
+            self.columns[titled].name = None;
         }
         if let Some(guess) = guess {
             self.columns.assign(guess, schema, "currency");

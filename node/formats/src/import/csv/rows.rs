@@ -9,7 +9,7 @@ use super::super::{Position, Reason, limits::UNCLOSED_QUOTES_MAX};
 /// The cell separators, most reliable first. A comma may also be a decimal separator.
 pub(super) const SEPARATORS: [char; 4] = [';', '\t', '|', ','];
 
-/// The room with which a row begins, which is enough for most rows of a bank.
+/// The initial capacity of a row, which is enough for most rows of a bank.
 const ROW_BYTES: usize = 256;
 const ROW_CELLS: usize = 16;
 
@@ -109,19 +109,19 @@ impl Iterator for Rows<'_> {
             return None;
         }
 
-        let (at, line) = cells
+        let (byte_offset, line) = cells
             .position()
             .map_or((0, 1), |position| (position.byte(), position.line()));
-        let within = |byte: u64| self.start + usize::try_from(byte).expect("within the text");
-        let start = within(at);
-        let end = within(self.reader.position().byte());
+        let text_offset = |byte: u64| self.start + usize::try_from(byte).expect("within the text");
+        let start = text_offset(byte_offset);
+        let end = text_offset(self.reader.position().byte());
 
         // The reader includes the preceding blank lines in a row.
         let row = self.text[start..end].trim_start_matches('\n');
         let blank = &self.text[start..end - row.len()];
         let line = self.start_line + line - 1 + blank.matches('\n').count() as u64;
         let row = row.trim_end_matches('\n');
-        let first_line = match row.find('\n') {
+        let first_line_length = match row.find('\n') {
             Some(length) if !closes_its_quotes(row, self.separator) => length,
             _ => {
                 return Some(Row {
@@ -141,7 +141,7 @@ impl Iterator for Rows<'_> {
             });
         }
 
-        self.start = start + blank.len() + first_line + 1;
+        self.start = start + blank.len() + first_line_length + 1;
         self.start_line = line + 1;
         self.reader = reader(&self.text[self.start..], self.separator);
         self.restarts += 1;
@@ -169,8 +169,8 @@ fn closes_its_quotes(row: &str, separator: char) -> bool {
                 (Some('"'), Some('"')) => {
                     letters.next();
                 }
-                (Some('"'), behind) => {
-                    if behind.is_some_and(|behind| *behind != separator && *behind != '\n') {
+                (Some('"'), next) => {
+                    if next.is_some_and(|next| *next != separator && *next != '\n') {
                         return false;
                     }
                     break;

@@ -3,14 +3,12 @@
 //! Money out is negative, however the table marks it. What the rows do not prove is guessed and
 //! marked as unsure.
 
-use allod_protocol::model::value::Decimal;
-
 use super::{
     balance,
     balance::Verdict,
-    drafts::{Reading, RowDraft, RowDrafts, Signs},
+    drafts::{Reading, RowDrafts, Signs},
     map::{Credits, Fee, Sign, Topic, Unit},
-    money::{Amounts, is_zero},
+    money::{Amounts, is_zero, magnitude},
     table::Table,
 };
 use crate::import::{
@@ -51,30 +49,29 @@ struct Evidence {
 
 impl Evidence {
     fn of(drafts: &RowDrafts) -> Self {
-        let mut all = Self::default();
-        for (amount, told_by) in drafts
+        let mut evidence = Self::default();
+        for (amount, text) in drafts
             .iter()
             .filter_map(|draft| Some((draft.paid?.amount, draft.told_by)))
         {
-            if amount.way.is_none() && told_by.is_some_and(|text| WORDS.cells.is_repayment(text)) {
-                all.repayments.add(amount);
+            if amount.way.is_none() && text.is_some_and(|text| WORDS.cells.is_repayment(text)) {
+                evidence.repayments.add(amount);
             }
             match amount.way {
                 _ if is_zero(amount.size) => {}
-                Some(Way::Out) => all.out.add(amount),
-                Some(Way::In) => all.into.add(amount),
-                None => all.bare.add(amount),
+                Some(Way::Out) => evidence.out.add(amount),
+                Some(Way::In) => evidence.into.add(amount),
+                None => evidence.bare.add(amount),
             }
         }
-        all
+        evidence
     }
-}
 
-fn size(number: Decimal) -> Decimal {
-    if number.is_negative() {
-        number.negated()
-    } else {
-        number
+    /// Whether money out prevails. Most rows of an account are money out, but a card with as many
+    /// of each sign may write them either way.
+    fn leans_out(&self, is_card: bool) -> bool {
+        let spent = (self.out.all() + self.bare.minus).saturating_sub(self.repayments.minus);
+        spent > 0 && spent >= self.into.all() + self.bare.plus + usize::from(is_card)
     }
 }
 
@@ -90,26 +87,23 @@ impl Table<'_> {
         let Some(amounts) = self.money.as_ref().map(|money| money.amounts) else {
             return layout.to_owned();
         };
-        let is_apart = matches!(amounts, Amounts::Apart { .. });
+        let is_split = matches!(amounts, Amounts::Apart { .. });
+        let evidence = Evidence::of(drafts);
         let Evidence {
-            out,
-            into,
-            bare,
-            repayments,
-        } = Evidence::of(drafts);
-        let has_words = !is_apart && out.all() + into.all() > 0;
-        let is_repaid_with_plus = repayments.plus > 0;
-        let repayments = repayments.minus;
-        let spent = (out.all() + bare.minus).saturating_sub(repayments);
-        let is_card = self
-            .columns
-            .0
-            .iter()
-            .any(|column| WORDS.columns.card.contains(&column.bare));
-        // Most rows of an account are money out. A card with as many of each sign may write them
-        // either way.
-        let leans_out = spent > 0 && spent >= into.all() + bare.plus + usize::from(is_card);
-        let shape = format!("{layout}/{}", if leans_out { "minus" } else { "plus" });
+            out: outgoing,
+            into: incoming,
+            bare: unmarked,
+            ..
+        } = evidence;
+        let has_directions = outgoing.all() + incoming.all() > 0;
+        let has_words = !is_split && has_directions;
+
+        let prevailing_sign = if evidence.leans_out(self.is_card()) {
+            "minus"
+        } else {
+            "plus"
+        };
+        let shape = format!("{layout}/{prevailing_sign}");
         let earlier = match self.hints.maps {
             Some(maps) if self.is_remembered => maps.of(&shape),
             _ => None,
@@ -120,57 +114,38 @@ impl Table<'_> {
         }
 
         let mut signs = Signs::default();
-        if is_apart {
-            signs.out_has_minus = out.minus > out.plus;
-            if into.minus > 0 && into.minus >= into.plus {
+        if is_split {
+            signs.out_has_minus = outgoing.minus > outgoing.plus;
+            if incoming.minus > 0 && incoming.minus >= incoming.plus {
                 let credits =
                     self.answer(Topic::Credits, |map| &mut map.credits, Credits::Received);
                 signs.in_has_minus = credits == Credits::Received;
             }
         } else if has_words {
-            signs.out_has_minus = out.minus > 0 && out.minus >= out.plus;
-            signs.in_has_minus = !signs.out_has_minus && into.minus > into.plus;
+            signs.out_has_minus = outgoing.minus > 0 && outgoing.minus >= outgoing.plus;
+            signs.in_has_minus = !signs.out_has_minus && incoming.minus > incoming.plus;
             // Some card statements mark only money in.
-            signs.is_turned = out.all() == 0 && bare.minus <= bare.plus;
-        } else if bare.all() > 0 {
+            signs.is_turned = outgoing.all() == 0 && unmarked.minus <= unmarked.plus;
+        } else if unmarked.all() > 0 {
             self.map.signs = self.map.signs.or_else(|| earlier?.signs);
-            let was_turned = self.hints.maps.is_some_and(|maps| maps.turns(layout));
-            // A company's table about its customers keeps its signs as they are.
-            if (leans_out && !was_turned) || self.hints.about.is_some() {
-                self.map.signs.get_or_insert(Sign::MinusIsOut);
-            }
-
-            let looks_turned = was_turned
-                || (is_card && !is_repaid_with_plus)
-                || repayments > 0
-                || bare.minus == 0;
-            let guess = if looks_turned {
-                Sign::PlusIsOut
-            } else {
-                Sign::MinusIsOut
-            };
-            if self.map.signs.is_none() && bare.minus == 0 {
-                self.ask_columns(&[Topic::Credit, Topic::Direction]);
-            }
-
-            signs.is_turned =
-                self.answer(Topic::Signs, |map| &mut map.signs, guess) == Sign::PlusIsOut;
+            signs.is_turned = self.decide_unmarked_sign(&evidence, layout) == Sign::PlusIsOut;
         }
 
         // If the direction words only repeat the signs, a reversal already has the right sign and
         // is not reported.
-        if out.all() + into.all() > 0 && (is_apart || !signs.out_has_minus) {
-            for draft in drafts.iter().filter(|draft| {
-                draft
+        if has_directions && (is_split || !signs.out_has_minus) {
+            for draft in drafts.iter() {
+                if draft
                     .paid
                     .is_some_and(|paid| signs.is_reversal(paid.amount))
-            }) {
-                collected.skip(Position::Line(draft.line), Reason::Reversal {});
+                {
+                    collected.skip(Position::Line(draft.line), Reason::Reversal {});
+                }
             }
         }
+
         let payer = self
             .columns
-            .0
             .iter()
             .find(|column| WORDS.columns.payer.contains(&column.plain));
         let payer = payer.and_then(|column| column.name.clone());
@@ -180,6 +155,7 @@ impl Table<'_> {
             payer,
             ..Reading::default()
         };
+
         if drafts.have_fees {
             self.settle_fees(drafts);
         }
@@ -190,15 +166,48 @@ impl Table<'_> {
         shape
     }
 
+    /// Whether a column's title shows that this is the statement of a card.
+    fn is_card(&self) -> bool {
+        self.columns
+            .iter()
+            .any(|column| WORDS.columns.card.contains(&column.bare))
+    }
+
+    /// Decides which sign means money out, where the amounts have nothing but their signs.
+    fn decide_unmarked_sign(&mut self, evidence: &Evidence, layout: &str) -> Sign {
+        let is_card = self.is_card();
+        let plus_was_out = self.hints.maps.is_some_and(|maps| maps.turns(layout));
+        // A company's table about its customers keeps its signs as they are.
+        if (evidence.leans_out(is_card) && !plus_was_out) || self.hints.about.is_some() {
+            self.map.signs.get_or_insert(Sign::MinusIsOut);
+        }
+
+        let has_no_minus = evidence.bare.minus == 0;
+        if self.map.signs.is_none() && has_no_minus {
+            self.ask_columns(&[Topic::Credit, Topic::Direction]);
+        }
+
+        let plus_seems_out = plus_was_out
+            || (is_card && evidence.repayments.plus == 0)
+            || evidence.repayments.minus > 0
+            || has_no_minus;
+        let guess = if plus_seems_out {
+            Sign::PlusIsOut
+        } else {
+            Sign::MinusIsOut
+        };
+        self.answer(Topic::Signs, |map| &mut map.signs, guess)
+    }
+
     /// Adds fees that were charged on top to the amounts. The balance or the title may prove
     /// whether they were.
     fn settle_fees(&mut self, drafts: &mut RowDrafts) {
         let fees = || drafts.iter().filter_map(|draft| draft.paid?.fee);
         // A fee with the rarer sign was refunded.
         let has_minus = fees().filter(|fee| fee.is_negative()).count() * 2 > fees().count();
-        let (included, _) = balance::holding(lines(drafts, false));
+        let (included, _) = balance::holding(lines(drafts, BalanceKind::Funds));
         drafts.reading.fees_have_minus = Some(has_minus);
-        let (extra, _) = balance::holding(lines(drafts, false));
+        let (extra, _) = balance::holding(lines(drafts, BalanceKind::Funds));
         let is_net = self
             .money
             .iter()
@@ -220,28 +229,32 @@ impl Table<'_> {
     /// Decides whether the amounts are cents. Large integers that are not round may be, unless the
     /// currency has no cents.
     fn settle_unit(&mut self, drafts: &mut RowDrafts) {
-        let own = || {
+        let amount_columns = || {
             self.money
                 .iter()
                 .flat_map(|money| money.columns(&self.columns))
         };
-        if own().any(|column| column.seen.fractions > 0) {
+        if amount_columns().any(|column| column.seen.fractions > 0) {
             return;
         }
 
-        let is_titled = own().any(|column| column.has_word(&WORDS.columns.cents));
-        let sizes = drafts
-            .iter()
-            .filter_map(|draft| Some(size(draft.amount?).to_string()));
-        let is_odd = |size: String| size.len() > 2 && !size.ends_with("00");
-        let (odd, all) = sizes.fold((0, 0), |(odd, all), size| {
-            (odd + usize::from(is_odd(size)), all + 1)
-        });
-        let currency = (!drafts.is_empty())
-            .then(|| text_of(&drafts.with_fields(0).1, "currency"))
-            .flatten();
+        let is_titled = amount_columns().any(|column| column.has_word(&WORDS.columns.cents));
+        let mut not_round = 0;
+        let mut total = 0;
+        for amount in drafts.iter().filter_map(|draft| draft.amount) {
+            let digits = magnitude(amount).to_string();
+            not_round += usize::from(digits.len() > 2 && !digits.ends_with("00"));
+            total += 1;
+        }
+
+        let currency = if drafts.is_empty() {
+            None
+        } else {
+            let (_, fields) = drafts.with_fields(0);
+            text_of(&fields, "currency")
+        };
         let has_cents = currency.is_none_or(|currency| WORDS.has_cents(&currency));
-        let looks_like_cents = has_cents && odd >= 3 && odd * 3 >= all * 2;
+        let looks_like_cents = has_cents && not_round >= 3 && not_round * 3 >= total * 2;
         if !is_titled && !looks_like_cents {
             self.map.unit.get_or_insert(Unit::Whole);
         }
@@ -251,40 +264,51 @@ impl Table<'_> {
     }
 }
 
-/// The amounts and balances of the rows. A debt grows by what is paid.
-fn lines(drafts: &RowDrafts, is_debt: bool) -> impl Iterator<Item = balance::Line<'_>> {
-    drafts.iter().filter_map(
-        move |RowDraft {
-                  line,
-                  account,
-                  amount,
-                  balance,
-                  ..
-              }| {
-            Some(balance::Line {
-                line,
-                account,
-                amount: if is_debt { amount?.negated() } else { amount? },
-                balance,
-            })
-        },
-    )
+/// What the balance of a table stands for.
+#[derive(Clone, Copy)]
+enum BalanceKind {
+    /// It shrinks by what is paid.
+    Funds,
+    /// It grows by what is paid.
+    Debt,
+}
+
+/// The balance of each row, with the change that its amount should make to it.
+fn lines(drafts: &RowDrafts, kind: BalanceKind) -> impl Iterator<Item = balance::Line<'_>> {
+    drafts.iter().filter_map(move |draft| {
+        let amount = match kind {
+            BalanceKind::Funds => draft.amount?,
+            BalanceKind::Debt => draft.amount?.negated(),
+        };
+        Some(balance::Line {
+            line: draft.line,
+            account: draft.account,
+            amount,
+            balance: draft.balance,
+        })
+    })
 }
 
 /// Reports balances that don't follow from the amounts. A card's balance may be a debt, which grows
 /// with each purchase.
 fn check_balances(drafts: &RowDrafts, may_be_owed: bool, collected: &mut Collected) {
-    let is_debt = may_be_owed
-        && balance::holding(lines(drafts, true)) > balance::holding(lines(drafts, false));
-    match balance::check(lines(drafts, is_debt)) {
+    let consistent = |kind| balance::holding(lines(drafts, kind));
+    let is_debt = may_be_owed && consistent(BalanceKind::Debt) > consistent(BalanceKind::Funds);
+    let kind = if is_debt {
+        BalanceKind::Debt
+    } else {
+        BalanceKind::Funds
+    };
+
+    match balance::check(lines(drafts, kind)) {
         Verdict::Follows => {}
-        Verdict::Gaps(lines) => {
-            lines
-                .into_iter()
-                .for_each(|line| collected.skip(Position::Line(line), Reason::BalanceGap {}));
+        Verdict::Gaps(gaps) => {
+            for line in gaps {
+                collected.skip(Position::Line(line), Reason::BalanceGap {});
+            }
         }
         Verdict::Unrelated => {
-            let first = lines(drafts, is_debt).next().map_or(0, |first| first.line);
+            let first = lines(drafts, kind).next().map_or(0, |first| first.line);
             collected.skip(Position::Line(first), Reason::BalancesUnrelated {});
         }
     }

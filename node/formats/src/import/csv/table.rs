@@ -11,9 +11,8 @@ use allod_protocol::model::{
 use csv::StringRecord;
 
 use super::{
-    columns::{Column, Columns, DAYS, Seen},
+    columns::{Column, Columns, is_money},
     drafts::{RowDraft, RowDrafts, field_name},
-    header::is_money,
     identity::letters,
     map::{TableMap, Topic, plain_title},
     meter::{Meter, Reading, ReadingSum},
@@ -52,10 +51,11 @@ pub(super) struct Above {
     pub(super) words: String,
 }
 
+/// A table that is being read, with all that is known or guessed about it so far.
 pub(super) struct Table<'k> {
     pub(super) kind: &'k Kind,
     pub(super) hints: Hints<'k>,
-    schema: Option<&'static Schema>,
+    pub(super) schema: Option<&'static Schema>,
     pub(super) columns: Columns,
     /// The first rows below the header.
     pub(super) sample: Vec<StringRecord>,
@@ -110,8 +110,8 @@ impl Above {
 }
 
 impl<'k> Table<'k> {
-    /// Assigns a field to each column, whose cells must have been observed. Fails if a named column
-    /// is missing.
+    /// Starts a table whose columns have been observed, but have no fields yet. Fails if the column
+    /// of identifiers or of customers is named but missing.
     pub(super) fn new(
         columns: Columns,
         sample: Vec<StringRecord>,
@@ -133,7 +133,7 @@ impl<'k> Table<'k> {
             None => columns.identifier(),
         };
 
-        let mut table = Self {
+        Ok(Self {
             kind,
             hints,
             schema: Schema::of(kind),
@@ -151,77 +151,7 @@ impl<'k> Table<'k> {
             about: about.transpose()?,
             told_by: Vec::new(),
             above,
-        };
-        table.name_columns()?;
-        let columns = &table.columns;
-        let schema = table.schema;
-
-        table.when = match schema {
-            // Named records need no date.
-            Some(schema) if !schema.key.is_empty() => None,
-            Some(_) => DAYS.iter().find_map(|field| columns.of(field)),
-            None => columns.0.iter().position(|column| column.seen.are_days()),
-        };
-        let is_state = |index: &usize| {
-            let column = &columns.0[*index];
-            let cells = &WORDS.cells;
-            let is_text = PAYMENT_TEXTS
-                .iter()
-                .chain(&["category", "date"])
-                .any(|field| columns.of(field) == Some(*index));
-            let tells = column
-                .seen
-                .values()
-                .iter()
-                .any(|value| cells.is_undone(value) || cells.is_pending(value));
-            table.money.is_some()
-                && (WORDS.columns.state.contains(&column.plain) || tells && !is_text)
-        };
-        table.states = (0..columns.0.len()).filter(is_state).collect();
-
-        let of = |fields: &[&str]| {
-            fields
-                .iter()
-                .filter_map(|field| columns.of(field))
-                .collect::<Vec<_>>()
-        };
-        table.told_by = match (&table.money, schema) {
-            (Some(_), _) => {
-                let texts = of(&PAYMENT_TEXTS);
-                if texts.is_empty() {
-                    columns.longest_text().into_iter().collect()
-                } else {
-                    texts
-                }
-            }
-            (None, Some(schema)) if schema.kind.as_str() == "consumption" => of(&READING_TOLD_BY),
-            (None, _) => Vec::new(),
-        };
-        Ok(table)
-    }
-
-    fn name_columns(&mut self) -> Result<(), ImportError> {
-        self.columns.follow(&self.map, self.schema)?;
-        if let Some(schema) = self.schema {
-            self.columns.name_known(schema, &self.map);
-            if is_money(schema) {
-                self.find_roles(schema)?;
-            } else if schema.key.is_empty() && !self.columns.have_days() {
-                self.columns.infer(schema, "date", Seen::are_days);
-            }
-            if schema.kind.as_str() == "consumption" {
-                self.find_meter(schema);
-            }
-        }
-
-        self.columns.name_rest(self.schema, &self.map);
-        if let Some(money) = &self.money {
-            money.are_decimals(&mut self.columns);
-        }
-
-        self.columns
-            .agree(&mut self.map, &self.sample, &mut self.unsure);
-        Ok(())
+        })
     }
 
     pub(super) fn is_money(&self) -> bool {
@@ -236,44 +166,47 @@ impl<'k> Table<'k> {
         key: fn(&mut TableMap) -> &mut Option<T>,
         guess: T,
     ) -> T {
-        let said = key(&mut self.map);
-        if said.is_none() {
+        let answer = key(&mut self.map);
+        if answer.is_none() {
             self.unsure.insert(topic);
         }
-        *said.get_or_insert(guess)
+        *answer.get_or_insert(guess)
     }
 
     /// The titles of the columns, each with the field that it became.
     pub(super) fn into_names(self) -> Vec<(String, FieldName)> {
-        let name = |(index, column): (usize, &Column)| {
+        let mut names = Vec::new();
+        for (index, column) in self.columns.iter().enumerate() {
             let name = column.name.clone().expect("all columns are named");
-            let is_amount = self
-                .meter
-                .as_ref()
-                .map_or(self.takes(index), |meter| meter.holds_amounts(index));
-            (
-                column.title.clone(),
-                if is_amount {
-                    field_name("amount")
-                } else {
-                    name
-                },
-            )
-        };
-        self.columns.0.iter().enumerate().map(name).collect()
+            let is_amount = match &self.meter {
+                Some(meter) => meter.holds_amounts(index),
+                None => self.takes(index),
+            };
+            let name = if is_amount {
+                field_name("amount")
+            } else {
+                name
+            };
+            names.push((column.title.clone(), name));
+        }
+        names
     }
 
+    /// Whether a column goes into the amount or a reading, and so becomes no field of its own.
     pub(super) fn takes(&self, column: usize) -> bool {
         self.money
             .as_ref()
             .is_some_and(|money| money.amounts.takes(column))
-            || self.meter.as_ref().is_some_and(|meter| meter.takes(column))
+            || self
+                .meter
+                .as_ref()
+                .is_some_and(|meter| meter.includes(column))
     }
 
     /// A row's date in this column, if it can be parsed.
     pub(super) fn day(&self, cells: &StringRecord, column: usize) -> Option<String> {
         let cell = cells.get(column)?;
-        let column = &self.columns.0[column];
+        let column = &self.columns[column];
         let day = column
             .date(cell, column.century.or(Some(20)))
             .map(|day| day.to_string());
@@ -289,52 +222,19 @@ impl<'k> Table<'k> {
         drafts: &mut RowDrafts,
         collected: &mut Collected,
     ) {
-        let place = row.place();
-        let columns = &self.columns.0;
-        let lacking = columns.get(row.cells.len()..).unwrap_or_default();
-        if lacking
+        let position = row.place();
+        let columns = &self.columns;
+        let missing = columns.get(row.cells.len()..).unwrap_or_default();
+        if missing
             .iter()
             .any(|column| column.seen.filled > 0 && column.seen.blank == 0)
         {
             let cells = row.cells.len() as u64;
             let columns = columns.len() as u64;
-            collected.skip(place.clone(), Reason::ShortRow { cells, columns });
+            collected.skip(position.clone(), Reason::ShortRow { cells, columns });
         }
 
-        let mut fields = Vec::with_capacity(columns.len() + 2);
-        for (index, (column, cell)) in columns.iter().zip(&row.cells).enumerate() {
-            if cell.trim().is_empty() || self.takes(index) {
-                continue;
-            }
-
-            let name = column.name.as_ref().expect("all columns are named");
-            let value = column.value(cell);
-            let is_text = value.kind_of() == Type::Text;
-            let is_wanted = matches!(column.value_type, Some(Type::Date | Type::Decimal));
-            if is_text && is_wanted && WORDS.cells.is_nothing(cell) {
-                continue;
-            }
-
-            if is_text && is_wanted {
-                collected.skip(
-                    place.clone(),
-                    Reason::StaysText {
-                        column: column.title.clone(),
-                    },
-                );
-            }
-
-            if column.value_type == Some(Type::Date) && !is_text && without_hour(cell).1 {
-                let written = format!("{name}{AS_WRITTEN}");
-                if self.columns.of(&written).is_none() {
-                    fields.push((field_name(&written), Value::text(cell.trim().to_owned())));
-                }
-            }
-            if let Some(value) = collected.checked(value, &place, &column.title) {
-                fields.push((name.clone(), value));
-            }
-        }
-
+        let mut fields = self.parse_cells(row, collected);
         let paid = self
             .money
             .as_ref()
@@ -348,7 +248,7 @@ impl<'k> Table<'k> {
                 .map(str::trim);
             if let Some(cell) = written {
                 collected.skip(
-                    place.clone(),
+                    position.clone(),
                     Reason::StaysText {
                         column: "amount".to_owned(),
                     },
@@ -357,16 +257,17 @@ impl<'k> Table<'k> {
             }
         }
 
-        reading
-            .iter()
-            .for_each(|reading| reading.complete(&mut fields));
-        let [time, sort] = reading
-            .map(|reading| self.marks(reading, &row.cells))
-            .unwrap_or_default();
+        let mut time = String::new();
+        let mut suffix = String::new();
+        if let Some(reading) = reading {
+            reading.write_fields(&mut fields);
+            time = self.start_time_text(&row.cells);
+            suffix = self.identity_suffix(reading);
+        }
         self.complete(&mut fields, paid.as_ref(), day, &row.cells);
         if fields.len() + usize::from(paid.is_some()) > FIELDS_PER_RECORD_MAX {
             // The row is skipped here, before it uses up an id.
-            return collected.skip(place, too_many_fields(fields.len()));
+            return collected.skip(position, too_many_fields(fields.len()));
         }
 
         let cell = |column: usize| {
@@ -381,13 +282,13 @@ impl<'k> Table<'k> {
             .and_then(cell)
             .or(self.above.account.as_deref());
         let account = account.map(letters).unwrap_or_default();
-        let told_by = self.told_by(&row.cells);
-        let told_by = if reading.is_some() {
-            Some(told_by.unwrap_or_default() + &letters(&time) + &sort)
+        let identifying_text = self.told_by(&row.cells);
+        let identifying_text = if reading.is_some() {
+            Some(identifying_text.unwrap_or_default() + &letters(&time) + &suffix)
         } else {
-            told_by
+            identifying_text
         };
-        let given = if sort.is_empty() {
+        let identifier = if suffix.is_empty() {
             self.identifier
         } else {
             None
@@ -400,12 +301,74 @@ impl<'k> Table<'k> {
             balance: None,
             day,
             account: &account,
-            told_by: told_by.as_deref(),
-            given: given.and_then(|column| Some((columns[column].plain.as_str(), cell(column)?))),
+            told_by: identifying_text.as_deref(),
+            given: identifier
+                .and_then(|column| Some((columns[column].plain.as_str(), cell(column)?))),
             about: self.about.and_then(cell),
-            content: self.content(&row.cells, &sort),
+            content: self.content(&row.cells, &suffix),
         };
         drafts.push(draft, &fields);
+    }
+
+    /// Converts the cells of a row to fields, and reports those that don't have their column's
+    /// type.
+    fn parse_cells(&self, row: &Row, collected: &mut Collected) -> Vec<(FieldName, Value)> {
+        let position = row.place();
+        let mut fields = Vec::with_capacity(self.columns.len() + 2);
+        for (index, (column, cell)) in self.columns.iter().zip(&row.cells).enumerate() {
+            if cell.trim().is_empty() || self.takes(index) {
+                continue;
+            }
+
+            let name = column.name.as_ref().expect("all columns are named");
+            let value = column.value(cell);
+            let is_text = value.kind_of() == Type::Text;
+            if is_text && matches!(column.value_type, Some(Type::Date | Type::Decimal)) {
+                if WORDS.cells.is_nothing(cell) {
+                    continue;
+                }
+                let column = column.title.clone();
+                collected.skip(position.clone(), Reason::StaysText { column });
+            }
+
+            if column.value_type == Some(Type::Date) && !is_text && without_hour(cell).1 {
+                let text_field = format!("{name}{AS_WRITTEN}");
+                if self.columns.of(&text_field).is_none() {
+                    fields.push((field_name(&text_field), Value::text(cell.trim().to_owned())));
+                }
+            }
+            if let Some(value) = collected.checked(value, &position, &column.title) {
+                fields.push((name.clone(), value));
+            }
+        }
+        fields
+    }
+
+    /// The cells that give a reading's start, apart from those that identify its row anyway.
+    fn start_time_text(&self, cells: &StringRecord) -> String {
+        self.meter
+            .iter()
+            .flat_map(|meter| meter.times.start_columns())
+            .filter(|column| !self.told_by.contains(column))
+            .filter_map(|column| cells.get(column))
+            .collect()
+    }
+
+    /// What distinguishes a reading from the others of its row. It is empty if the row has one
+    /// reading, and a column says what that measures.
+    fn identity_suffix(&self, reading: &Reading) -> String {
+        let is_named = ["commodity", "direction"]
+            .iter()
+            .any(|field| self.columns.of(field).is_some());
+        let has_one_quantity = self
+            .meter
+            .as_ref()
+            .is_some_and(|meter| meter.quantities.len() == 1);
+        if is_named && has_one_quantity {
+            String::new()
+        } else {
+            reading.channel.suffix()
+        }
     }
 
     /// A payment is identified by its best text, and a reading by its meter and time.
@@ -461,11 +424,11 @@ impl<'k> Table<'k> {
                 .any(|field| field.name.as_str() == "unit")
         }) {
             let unit = |column: usize| {
-                let written = self.columns.0[column]
+                let written = self.columns[column]
                     .numbers
                     .amount(cells.get(column)?)?
                     .measure;
-                written.or(self.columns.0[column].measure)
+                written.or(self.columns[column].measure)
             };
             add("unit", self.columns.of("amount").and_then(unit).map(text));
         }
@@ -480,29 +443,35 @@ impl<'k> Table<'k> {
         fields: &mut Vec<(FieldName, Value)>,
         paid: Option<&Paid>,
     ) {
-        let own = fields
+        let column_value = fields
             .iter()
             .position(|(name, _)| name.as_str() == "currency")
-            .map(|at| fields.remove(at).1.to_string());
-        let in_column = own.as_deref().map(|own| measure(own.trim()).unwrap_or(own));
+            .map(|index| fields.remove(index).1.to_string());
+        let in_column = column_value
+            .as_deref()
+            .map(|column_value| measure(column_value.trim()).unwrap_or(column_value));
         let in_cell = paid
             .and_then(|paid| paid.amount.measure)
             .filter(|measure| is_currency(measure));
-        let said = self.map.currency.as_deref().and_then(measure);
+        let in_map = self.map.currency.as_deref().and_then(measure);
 
-        let all = [
+        let candidates = [
             in_cell,
             money.titled_currency(&self.columns),
             in_column,
             self.above.currency.as_deref(),
-            said,
+            in_map,
         ];
-        let Some(first) = all.into_iter().flatten().next() else {
+        let Some(first) = candidates.into_iter().flatten().next() else {
             return;
         };
 
-        let is_meant = |code: &&str| is_code(code) && WORDS.may_stand_for(first, code);
-        let currency = all.into_iter().flatten().find(is_meant).unwrap_or(first);
+        let is_code_of_first = |code: &&str| is_code(code) && WORDS.may_stand_for(first, code);
+        let currency = candidates
+            .into_iter()
+            .flatten()
+            .find(is_code_of_first)
+            .unwrap_or(first);
         fields.push((field_name("currency"), Value::text(currency.to_owned())));
         let has_local = fields
             .iter()
@@ -514,19 +483,18 @@ impl<'k> Table<'k> {
         }
     }
 
-    /// The digest of a row, regardless of the order of its columns. `sort` tells the readings of
+    /// The digest of a row, regardless of the order of its columns. `suffix` tells the readings of
     /// one row apart.
-    fn content(&self, cells: &StringRecord, sort: &str) -> Digest {
+    fn content(&self, cells: &StringRecord, suffix: &str) -> Digest {
         let titled = self
             .columns
-            .0
             .iter()
             .map(|column| column.plain.as_str())
             .zip(cells);
         let mut parts: Vec<_> = titled.filter(|(_, cell)| !cell.trim().is_empty()).collect();
         parts.sort_unstable();
-        if !sort.is_empty() {
-            parts.push(("", sort));
+        if !suffix.is_empty() {
+            parts.push(("", suffix));
         }
 
         let mut content = Content::default();

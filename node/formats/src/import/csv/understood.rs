@@ -79,11 +79,11 @@ impl Understood {
     pub(in crate::import) fn ambiguous(
         topic: Topic,
         cell: &str,
-        said: Option<&TableMap>,
+        user_map: Option<&TableMap>,
     ) -> ImportError {
         let mut map = TableMap {
             kind: None,
-            ..said.cloned().unwrap_or_default()
+            ..user_map.cloned().unwrap_or_default()
         };
         map.set_word(topic, topic.words().first().unwrap_or(&""));
         let holds = if topic == Topic::Days {
@@ -153,6 +153,7 @@ impl Understood {
     }
 }
 
+/// Collapses whitespace, and keeps the first [`CELL_SHOWN`] characters.
 fn cut(cell: &str) -> String {
     let words = cell
         .split_whitespace()
@@ -175,7 +176,7 @@ impl Table<'_> {
         let first = &are_out[..count.min(ROWS_SHOWN)];
         let other_way = (first.len()..count).find(|later| !first.contains(&are_out[*later]));
         let paid = are_out.iter().filter(|is_out| **is_out).count() as u64;
-        let columns = self.columns.0.iter().enumerate().take(COLUMNS_SHOWN);
+        let columns = self.columns.iter().enumerate().take(COLUMNS_SHOWN);
 
         let mut understood = Understood {
             unsure: self.unsure.iter().copied().collect(),
@@ -199,7 +200,6 @@ impl Table<'_> {
     fn sample_of(&self, index: usize, column: &Column) -> ColumnSample {
         let is_unique = self
             .columns
-            .0
             .iter()
             .filter(|other| other.plain == column.plain)
             .count()
@@ -229,14 +229,14 @@ impl Table<'_> {
 
     /// The user's map together with the detected and guessed answers. Titles replace positions,
     /// which may change.
-    fn whole_map(&self, shown: &Understood) -> TableMap {
+    fn whole_map(&self, preview: &Understood) -> TableMap {
         let mut map = TableMap {
             kind: Some(self.kind.clone()),
             ..self.map.clone()
         };
         for column in map.columns.values_mut() {
             if let Ok(index) = self.columns.mapped(column) {
-                *column = shown.name(index);
+                *column = preview.name(index);
             }
         }
         if !self.columns.have_titles() {
@@ -251,7 +251,7 @@ impl Table<'_> {
                 if self.unsure.contains(&topic) {
                     map.set_column(
                         &topic.key(),
-                        Some(index.map_or(map::Column::NONE, |index| shown.name(index))),
+                        Some(index.map_or(map::Column::NONE, |index| preview.name(index))),
                     );
                 }
             }
@@ -262,10 +262,10 @@ impl Table<'_> {
         }
 
         let mut name = |field: &str, index: Option<usize>| {
-            let is_open = self.unsure.iter().any(|topic| topic.key() == field);
+            let is_unsure = self.unsure.iter().any(|topic| topic.key() == field);
             let column = index
-                .map(|index| shown.name(index))
-                .or(is_open.then_some(map::Column::NONE));
+                .map(|index| preview.name(index))
+                .or(is_unsure.then_some(map::Column::NONE));
             if column.is_some() {
                 map.set_column(field, column);
             }

@@ -53,7 +53,7 @@ const GRAMS: [(&str, f64); 5] = [
 /// on which it ends.
 const EVENING_SECONDS: i64 = 6 * 3_600;
 
-/// The place of the root element in the beginning of a file.
+/// The offset of the root element in the beginning of a file.
 pub(super) fn root(beginning: &[u8]) -> Option<usize> {
     let ends_name = |byte: &u8| byte.is_ascii_whitespace() || matches!(byte, b'>' | b'/');
     memchr::memmem::find_iter(beginning, ROOT)
@@ -112,11 +112,11 @@ fn elements(
 /// What has been read of an export.
 #[derive(Default)]
 pub(super) struct Export {
-    /// The place in `sources` of each name as it is written. `device` can't tell sources apart,
+    /// The index in `sources` of each name as it is written. `device` can't tell sources apart,
     /// since it holds an address that changes.
     places: BTreeMap<String, usize>,
     sources: Vec<(String, Device)>,
-    /// By day, measure and place of the source: the offset from UTC in minutes, and the samples.
+    /// By day, measure and index of the source: the offset from UTC in minutes, and the samples.
     days: BTreeMap<(i32, Measure, usize), (i16, Encoder)>,
     others: u64,
     unreadable: Counts,
@@ -127,6 +127,7 @@ pub(super) struct Export {
 }
 
 impl Export {
+    /// Streams an export. It fails only if reading does: malformed XML ends it early.
     pub(super) fn read(file: &mut dyn Read) -> io::Result<Self> {
         let mut export = Self::default();
         export.is_whole = elements(file, &mut |element, depth| {
@@ -176,40 +177,24 @@ impl Export {
         }
 
         match record.sample() {
-            Some((measure, day, offset_minutes, sample)) => {
-                self.is_full = self
-                    .keep(&record, (day, measure), offset_minutes, sample)
-                    .is_none();
-            }
-            None => self.unreadable.count(if record.list.is_empty() {
-                "Record"
-            } else {
-                record.list
-            }),
+            Some(sample) => self.is_full = self.keep(&record, &sample).is_none(),
+            None if record.list.is_empty() => self.unreadable.count("Record"),
+            None => self.unreadable.count(record.list),
         }
     }
 
-    /// Returns `None` if there is no room for the sample.
-    fn keep(
-        &mut self,
-        record: &Record<'_>,
-        (day, measure): (i32, Measure),
-        offset: i16,
-        sample: Sample,
-    ) -> Option<()> {
+    /// Returns `None` if a limit is reached.
+    fn keep(&mut self, record: &Record<'_>, dated: &DatedSample) -> Option<()> {
         if self.days.len() == HEALTH_DAYS_MAX || self.samples == HEALTH_SAMPLES_MAX {
             return None;
         }
 
-        let place = match self.places.get(record.source) {
-            Some(place) => *place,
+        let source_index = match self.places.get(record.source) {
+            Some(source_index) => *source_index,
             None if self.places.len() == HEALTH_NAMES_MAX => return None,
             None => {
-                let name = label(
-                    unescape(record.source)
-                        .unwrap_or(record.source.into())
-                        .trim(),
-                );
+                let unescaped = unescape(record.source).unwrap_or(record.source.into());
+                let name = label(unescaped.trim());
                 self.sources.push((name.clone(), Device::named(&name)));
                 *self
                     .places
@@ -218,7 +203,8 @@ impl Export {
             }
         };
 
-        let (_, samples) = self.days.entry((day, measure, place)).or_insert_with(|| {
+        let key = (dated.day, dated.measure, source_index);
+        let (_, samples) = self.days.entry(key).or_insert_with(|| {
             // People rename their devices, and records of sleep name none. So any record of a
             // source may tell its sort.
             let model = record
@@ -226,21 +212,19 @@ impl Export {
                 .split(", ")
                 .find_map(|part| part.strip_prefix("model:"))
                 .unwrap_or_default();
-            let (_, device) = &mut self.sources[place];
+            let (_, device) = &mut self.sources[source_index];
             *device = Device::named(model).min(*device);
-            (offset, Encoder::default())
+            (dated.offset_minutes, Encoder::default())
         });
-        samples.push(sample);
+        samples.push(dated.sample);
         self.samples += 1;
         Some(())
     }
 
     pub(super) fn condensed(&self) -> Condensed<'_> {
-        let days = self
-            .days
-            .iter()
-            .map(|(&(day, measure, place), (offset_minutes, samples))| {
-                let (source, device) = &self.sources[place];
+        let days = self.days.iter().map(
+            |(&(day, measure, source_index), (offset_minutes, samples))| {
+                let (source, device) = &self.sources[source_index];
                 Day {
                     measure,
                     day,
@@ -249,7 +233,8 @@ impl Export {
                     offset_minutes: *offset_minutes,
                     samples: &samples.bytes,
                 }
-            });
+            },
+        );
         Condensed {
             days: days.collect(),
             others: self.others,
@@ -302,25 +287,36 @@ struct Record<'r> {
     value: &'r str,
 }
 
+/// A sample with the series that it belongs to.
+struct DatedSample {
+    measure: Measure,
+    /// The days since 1970.
+    day: i32,
+    /// The offset of its local time from UTC.
+    offset_minutes: i16,
+    sample: Sample,
+}
+
 impl Record<'_> {
-    /// Its measure, its day, its offset from UTC in minutes, and itself.
-    fn sample(&self) -> Option<(Measure, i32, i16, Sample)> {
+    /// Returns `None` if its time, value or unit is unreadable.
+    fn sample(&self) -> Option<DatedSample> {
         let (measure, value) = match (self.list, self.unit) {
             (STEPS, "count") => (Measure::Steps, self.times(1.0)?),
             (PULSE, "count/min") => (Measure::Pulse, self.times(10.0)?),
-            (WEIGHT, unit) => (
-                Measure::Weight,
-                self.times(GRAMS.iter().find(|(known, _)| *known == unit)?.1)?,
-            ),
+            (WEIGHT, unit) => {
+                let (_, grams) = GRAMS.iter().find(|(known, _)| *known == unit)?;
+                (Measure::Weight, self.times(*grams)?)
+            }
             (SLEEP, _) => match self.value.strip_prefix("HKCategoryValueSleepAnalysis")? {
                 "InBed" => (Measure::InBed, 0),
-                stage => (
-                    Measure::Sleep,
-                    STAGES.iter().find(|(known, _)| *known == stage)?.1,
-                ),
+                stage => {
+                    let (_, number) = STAGES.iter().find(|(known, _)| *known == stage)?;
+                    (Measure::Sleep, *number)
+                }
             },
             _ => return None,
         };
+
         let (start, offset_minutes) = moment(self.start)?;
         let end = if self.end == self.start {
             start
@@ -340,7 +336,12 @@ impl Record<'_> {
             0
         };
         let day = (start + i64::from(offset_minutes) * 60 + shift).div_euclid(DAY_SECONDS);
-        Some((measure, day.try_into().ok()?, offset_minutes, sample))
+        Some(DatedSample {
+            measure,
+            day: day.try_into().ok()?,
+            offset_minutes,
+            sample,
+        })
     }
 
     fn times(&self, factor: f64) -> Option<u32> {
@@ -355,11 +356,14 @@ impl Record<'_> {
 /// minutes.
 fn moment(text: &str) -> Option<(i64, i16)> {
     let text: &[u8; 25] = text.as_bytes().try_into().ok()?;
-    let number = |at: usize, most: i8| {
-        let [tens, ones] = [text[at], text[at + 1]].map(|digit| digit.wrapping_sub(b'0'));
-        (tens < 10 && ones < 10)
-            .then(|| (tens * 10 + ones).cast_signed())
-            .filter(|number| *number <= most)
+    let two_digits = |index: usize, max: i8| {
+        let tens = text[index].wrapping_sub(b'0');
+        let ones = text[index + 1].wrapping_sub(b'0');
+        if tens >= 10 || ones >= 10 {
+            return None;
+        }
+        let number = (tens * 10 + ones).cast_signed();
+        (number <= max).then_some(number)
     };
     let sign = match [
         text[4], text[7], text[10], text[13], text[16], text[19], text[20],
@@ -368,13 +372,18 @@ fn moment(text: &str) -> Option<(i64, i16)> {
         [b'-', b'-', b' ', b':', b':', b' ', b'-'] => -1,
         _ => return None,
     };
-    let year = i16::from(number(0, 99)?) * 100 + i16::from(number(2, 99)?);
-    let day = day_number(Date::new(year, number(5, 12)?, number(8, 31)?).ok()?);
-    let offset_minutes = sign * (i16::from(number(21, 18)?) * 60 + i16::from(number(23, 59)?));
-    let minutes =
-        i64::from(number(11, 23)?) * 60 + i64::from(number(14, 59)?) - i64::from(offset_minutes);
+
+    let year = i16::from(two_digits(0, 99)?) * 100 + i16::from(two_digits(2, 99)?);
+    let day = day_number(Date::new(year, two_digits(5, 12)?, two_digits(8, 31)?).ok()?);
+    let hour = i64::from(two_digits(11, 23)?);
+    let minute = i64::from(two_digits(14, 59)?);
+    let second = i64::from(two_digits(17, 60)?);
+    let offset_minutes =
+        sign * (i16::from(two_digits(21, 18)?) * 60 + i16::from(two_digits(23, 59)?));
+
+    let utc_minutes = hour * 60 + minute - i64::from(offset_minutes);
     Some((
-        i64::from(day) * DAY_SECONDS + minutes * 60 + i64::from(number(17, 60)?),
+        i64::from(day) * DAY_SECONDS + utc_minutes * 60 + second,
         offset_minutes,
     ))
 }

@@ -15,25 +15,28 @@ use crate::import::{ImportItem, Records, Skipped};
 /// All series by measure, day and source.
 struct Known(BTreeMap<(Measure, i32), BTreeMap<String, Series>>);
 
-/// Returns the records to import in place of those that were `read`, and what did not fit in them.
+/// Returns the records to import in place of `imported`, and what did not fit in them.
 ///
 /// # Errors
-/// If one of those is no record that the reader makes.
-pub fn merge(read: Records, stored: Vec<Series>) -> Result<(Records, Vec<Skipped>), Stopped> {
+/// [`Stopped::Crashed`] if one of `imported` is not a record that the reader makes.
+pub fn merge(imported: Records, stored: Vec<Series>) -> Result<(Records, Vec<Skipped>), Stopped> {
     let mut known = Known(BTreeMap::new());
-    stored.into_iter().for_each(|series| known.insert(series));
+    for series in stored {
+        known.insert(series);
+    }
+
     let mut records = Records::default();
     let mut skipped = Vec::new();
-    let mut walked = BTreeSet::new();
-    let mut slept = BTreeSet::new();
-    for item in read.iter() {
+    let mut step_days = BTreeSet::new();
+    let mut sleep_days = BTreeSet::new();
+    for item in imported.iter() {
         let mut series = series_of(&item).ok_or(Stopped::Crashed)?;
         let samples = Sample::decode_all(&series.samples).ok_or(Stopped::Crashed)?;
         // A sample around midnight covers time of the next day.
         let around = series.day - 1..=series.day + 1;
         match series.measure {
-            Measure::Steps => walked.extend(around),
-            Measure::Sleep | Measure::InBed => slept.extend(around),
+            Measure::Steps => step_days.extend(around),
+            Measure::Sleep | Measure::InBed => sleep_days.extend(around),
             Measure::Weight | Measure::Pulse => {}
         }
 
@@ -44,12 +47,12 @@ pub fn merge(read: Records, stored: Vec<Series>) -> Result<(Records, Vec<Skipped
                     known.insert(series_of(&item).ok_or(Stopped::Crashed)?);
                     records.push(&item);
                 }
-                Err(too_large) => skipped.push(too_large),
+                Err(skip) => skipped.push(skip),
             }
         }
     }
 
-    for day in walked {
+    for day in step_days {
         let Some(total) = known.total(Measure::Steps, day) else {
             continue;
         };
@@ -60,22 +63,18 @@ pub fn merge(read: Records, stored: Vec<Series>) -> Result<(Records, Vec<Skipped
         ));
     }
 
-    for day in slept {
-        let hours = |(name, measure)| {
-            Some((
-                name,
-                known
-                    .total(measure, day)
-                    .filter(|sum| !sum.is_zero())?
-                    .hours(),
-            ))
-        };
-
-        let measures = [
+    for day in sleep_days {
+        let mut fields = Vec::new();
+        for (name, measure) in [
             ("hours_asleep", Measure::Sleep),
             ("hours_in_bed", Measure::InBed),
-        ];
-        let fields: Vec<_> = measures.into_iter().filter_map(hours).collect();
+        ] {
+            if let Some(total) = known.total(measure, day)
+                && !total.is_zero()
+            {
+                fields.push((name, total.hours()));
+            }
+        }
         if !fields.is_empty() {
             records.push(&dated(&format!("sleep/{}", date(day)), day, fields));
         }
@@ -107,19 +106,20 @@ impl Known {
     /// Returns the samples that a series has together with the known ones of its day, and without
     /// those that are known under another day.
     fn join(&self, series: &mut Series, mut samples: Vec<Sample>) -> Vec<Sample> {
-        let on = |day| self.0.get(&(series.measure, day))?.get(&series.source);
-        let [before, same, after] = [series.day - 1, series.day, series.day + 1].map(on);
-        for other in [before, after].into_iter().flatten() {
+        let series_on = |day| self.0.get(&(series.measure, day))?.get(&series.source);
+        let same_day = series_on(series.day);
+        let neighbours = [series_on(series.day - 1), series_on(series.day + 1)];
+        for other in neighbours.into_iter().flatten() {
             let others = Sample::decode_all(&other.samples).unwrap_or_default();
             // Most days have nothing in common, which their first and last samples show.
             if let (Some(first), Some(last)) = (others.first(), others.last()) {
-                samples.retain(|one| {
-                    !(first..=last).contains(&one) || others.binary_search(one).is_err()
+                samples.retain(|sample| {
+                    !(first..=last).contains(&sample) || others.binary_search(sample).is_err()
                 });
             }
         }
 
-        if let Some(same) = same {
+        if let Some(same) = same_day {
             samples.extend(Sample::decode_all(&same.samples).unwrap_or_default());
             series.offset = same.offset.clone();
             series.device = same.device.min(series.device);
@@ -145,15 +145,15 @@ impl Known {
                 .extend(dated);
         }
 
-        let own = || {
+        let own_times = || {
             sources
                 .values()
                 .flatten()
                 .filter(|(_, its_day)| *its_day == day)
-                .map(|(one, _)| one.time())
+                .map(|(sample, _)| sample.time())
         };
-        let start = own().map(|time| time.start).min()?;
-        let end = own().map(|time| time.end).max()?;
+        let start = own_times().map(|time| time.start).min()?;
+        let end = own_times().map(|time| time.end).max()?;
         let mut total = Total::of(measure);
         for mut samples in sources.into_values() {
             samples.retain(|(sample, _)| sample.start < end && sample.time().end > start);

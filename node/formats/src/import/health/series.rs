@@ -25,7 +25,7 @@ use crate::import::{
 /// The kind of the records that hold samples.
 pub const KIND: &str = "health";
 pub(super) const DAY_SECONDS: i64 = 86_400;
-/// The one stage of sleep that is none.
+/// The stage of lying awake, which does not count as sleep.
 pub(super) const AWAKE: u32 = 2;
 const EPOCH: Date = jiff::civil::date(1970, 1, 1);
 /// The days from 1900 to 2199, which are those that the sums know.
@@ -43,14 +43,23 @@ pub(super) enum Measure {
 }
 
 impl Measure {
-    /// Its name and its unit in a record.
-    const fn words(self) -> [&'static str; 2] {
+    /// Its name in a record.
+    const fn name(self) -> &'static str {
         match self {
-            Self::Steps => ["steps", "steps"],
-            Self::Sleep => ["sleep", "h"],
-            Self::InBed => ["in_bed", "h"],
-            Self::Weight => ["weight", "kg"],
-            Self::Pulse => ["pulse", "bpm"],
+            Self::Steps => "steps",
+            Self::Sleep => "sleep",
+            Self::InBed => "in_bed",
+            Self::Weight => "weight",
+            Self::Pulse => "pulse",
+        }
+    }
+
+    const fn unit(self) -> &'static str {
+        match self {
+            Self::Steps => "steps",
+            Self::Sleep | Self::InBed => "h",
+            Self::Weight => "kg",
+            Self::Pulse => "bpm",
         }
     }
 }
@@ -68,14 +77,16 @@ impl Device {
     #[must_use]
     pub fn named(name: &str) -> Self {
         let name = name.to_lowercase();
-        let has = |wanted| {
+        let has_word = |wanted| {
             name.split(|letter: char| !letter.is_alphanumeric())
                 .any(|word| word == wanted)
         };
-        match () {
-            () if has("watch") => Self::Watch,
-            () if has("iphone") || has("phone") => Self::Phone,
-            () => Self::Other,
+        if has_word("watch") {
+            Self::Watch
+        } else if has_word("iphone") || has_word("phone") {
+            Self::Phone
+        } else {
+            Self::Other
         }
     }
 
@@ -88,6 +99,7 @@ impl Device {
     }
 }
 
+/// One measurement. `start` is in seconds since 1970.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Sample {
     pub(super) start: i64,
@@ -107,8 +119,9 @@ impl Sample {
         self.start..self.start + i64::from(self.seconds.max(1))
     }
 
+    /// Decodes the field `samples`. Returns `None` if it is malformed or implausible.
     pub(super) fn decode_all(mut bytes: &[u8]) -> Option<Vec<Self>> {
-        let mut all = Vec::new();
+        let mut samples = Vec::new();
         let mut last = Self::default();
         while !bytes.is_empty() {
             let mut next = |before: i64| before.checked_add(take_number(&mut bytes)?);
@@ -121,9 +134,9 @@ impl Sample {
                 value: value.try_into().ok()?,
             }
             .checked()?;
-            all.push(last);
+            samples.push(last);
         }
-        Some(all)
+        Some(samples)
     }
 }
 
@@ -136,7 +149,7 @@ pub(super) struct Encoder {
 
 impl Encoder {
     pub(super) fn push(&mut self, sample: Sample) {
-        let numbers = |one: Sample| [one.start, one.seconds.into(), one.value.into()];
+        let numbers = |sample: Sample| [sample.start, sample.seconds.into(), sample.value.into()];
         for (number, before) in numbers(sample).into_iter().zip(numbers(self.last)) {
             let difference = number - before;
             let mut zigzag = ((difference << 1) ^ (difference >> 63)).cast_unsigned();
@@ -209,9 +222,14 @@ impl Series {
         };
 
         let measure = text("measure")?;
+        let day = day_number(text("date")?.parse().ok()?);
+        if !DAYS.contains(&day) {
+            return None;
+        }
+
         let series = Self {
-            measure: Measure::iter().find(|known| known.words()[0] == measure)?,
-            day: Some(day_number(text("date")?.parse().ok()?)).filter(|day| DAYS.contains(day))?,
+            measure: Measure::iter().find(|known| known.name() == measure)?,
+            day,
             source: text("source")?,
             device: Device::named(&text("device").unwrap_or_default()),
             offset: text("offset").unwrap_or_default(),
@@ -226,7 +244,7 @@ impl Series {
         format!(
             "{}-{}-{}",
             date(self.day),
-            self.measure.words()[0],
+            self.measure.name(),
             Digest::of([&self.source]).short()
         )
     }
@@ -237,7 +255,10 @@ impl Series {
         samples.sort_unstable();
         samples.dedup();
         let mut encoder = Encoder::default();
-        samples.iter().for_each(|sample| encoder.push(*sample));
+        for sample in &samples {
+            encoder.push(*sample);
+        }
+
         let skipped = |reason| Skipped {
             place: Position::RowOf(format!("{KIND}/{}", self.id())),
             reason,
@@ -251,14 +272,13 @@ impl Series {
             .min()
             .zip(values().max())
             .ok_or_else(|| skipped(Reason::NoValue {}))?;
-        let [measure, unit] = self.measure.words();
         let count = samples.len() as u64;
         let mut fields = vec![
             ("offset", Value::text(&self.offset)),
-            ("measure", Value::text(measure)),
+            ("measure", Value::text(self.measure.name())),
             ("source", Value::text(&self.source)),
             ("device", Value::text(self.device.word())),
-            ("unit", Value::text(unit)),
+            ("unit", Value::text(self.measure.unit())),
             ("count", whole(count)),
         ];
 
@@ -270,28 +290,20 @@ impl Series {
                     1
                 };
                 let mean = (values().sum::<u64>() + count / 2) / count;
-                fields.extend(
-                    [("mean", mean), ("min", min), ("max", max)]
-                        .map(|(name, one)| (name, decimal(one, scale))),
-                );
+                for (name, figure) in [("mean", mean), ("min", min), ("max", max)] {
+                    fields.push((name, decimal(figure, scale)));
+                }
             }
             Measure::Steps | Measure::Sleep | Measure::InBed => {
+                let with_days = samples.into_iter().map(|sample| (sample, self.day));
                 let mut total = Total::of(self.measure);
-                total.add_source(
-                    samples
-                        .into_iter()
-                        .map(|sample| (sample, self.day))
-                        .collect(),
-                    self.day,
-                );
-                fields.push((
-                    "sum",
-                    if self.measure == Measure::Steps {
-                        decimal(total.steps(), 0)
-                    } else {
-                        total.hours()
-                    },
-                ));
+                total.add_source(with_days.collect(), self.day);
+                let sum = if self.measure == Measure::Steps {
+                    decimal(total.steps(), 0)
+                } else {
+                    total.hours()
+                };
+                fields.push(("sum", sum));
             }
         }
 
@@ -327,11 +339,11 @@ impl Total {
         let is_awake = |sample: &Sample| has_stages && sample.value == AWAKE;
         // An app that keeps raising a day's total leaves several samples with one start, of which
         // the largest is true.
-        samples.sort_unstable_by_key(|(one, day)| {
+        samples.sort_unstable_by_key(|(sample, day)| {
             (
-                is_awake(one),
-                one.start,
-                Reverse((one.seconds, one.value)),
+                is_awake(sample),
+                sample.start,
+                Reverse((sample.seconds, sample.value)),
                 *day,
             )
         });
@@ -351,18 +363,18 @@ impl Total {
 
     /// Covers a time, and returns how many of its seconds were not covered before.
     fn cover(&mut self, time: Range<i64>) -> u64 {
-        let mut new = time.end - time.start;
+        let mut uncovered = time.end - time.start;
         let mut joined = time.clone();
         while let Some((&start, &end)) = self.covered.range(..=time.end).next_back()
             && end >= time.start
         {
             self.covered.remove(&start);
-            new -= end.min(time.end) - start.max(time.start);
+            uncovered -= end.min(time.end) - start.max(time.start);
             joined = joined.start.min(start)..joined.end.max(end);
         }
 
         self.covered.insert(joined.start, joined.end);
-        new.unsigned_abs()
+        uncovered.unsigned_abs()
     }
 
     pub(super) const fn is_zero(&self) -> bool {
@@ -406,6 +418,7 @@ pub(super) fn dated(path: &str, day: i32, fields: Vec<(&str, Value)>) -> ImportI
     )
 }
 
+/// The date that lies this many days after 1 January 1970.
 pub(super) fn date(day: i32) -> Date {
     EPOCH.saturating_add(Span::new().days(day))
 }

@@ -8,10 +8,10 @@ use crate::text::registered_domain;
 
 /// The domains of SimpleLogin, Proton Pass, addy.io, Firefox Relay, DuckDuckGo and 33mail, and
 /// those of Apple's "Hide My Email", at which people also have mailboxes.
-const SERVICES: &str = "simplelogin.co simplelogin.com simplelogin.fr simplelogin.io aleeas.com slmail.me slmails.com \
-    silomails.com 8alias.com 8shield.net dralias.com passmail.net passmail.com passinbox.com passfwd.com \
-    anonaddy.com anonaddy.me addy.io addymail.com mozmail.com relay.firefox.com duck.com 33mail.com \
-    icloud.com privaterelay.appleid.com";
+const SERVICES: &str = "simplelogin.co simplelogin.com simplelogin.fr simplelogin.io aleeas.com \
+    slmail.me slmails.com silomails.com 8alias.com 8shield.net dralias.com passmail.net \
+    passmail.com passinbox.com passfwd.com anonaddy.com anonaddy.me addy.io addymail.com \
+    mozmail.com relay.firefox.com duck.com 33mail.com icloud.com privaterelay.appleid.com";
 /// The headers in which a service keeps the sender. They also mark one that forwards from the
 /// person's own domain.
 const ORIGINALS: [&str; 4] = [
@@ -22,24 +22,24 @@ const ORIGINALS: [&str; 4] = [
 ];
 
 /// Who wrote a mail that came through an alias service. Returns `None` for any other mail.
-pub(super) fn original(head: &Fields<'_>) -> Option<Mailbox> {
-    let from = head.mailbox("from")?;
+pub(super) fn original(fields: &Fields<'_>) -> Option<Mailbox> {
+    let from = fields.mailbox("from")?;
     let (local, host) = from.address.rsplit_once('@')?;
     let is_at = |domain: &str| {
         host.strip_suffix(domain)
             .is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
     };
-    let kept = ORIGINALS.iter().find_map(|name| head.mailbox(name));
-    if kept.is_none()
-        && head.get("x-simplelogin-type").is_none()
+    let in_header = ORIGINALS.iter().find_map(|name| fields.mailbox(name));
+    if in_header.is_none()
+        && fields.get("x-simplelogin-type").is_none()
         && !SERVICES.split_whitespace().any(is_at)
     {
         return None;
     }
 
     let (name, in_name) = split_name(&from.name);
-    let address = kept
-        .map(|kept| kept.address)
+    let address = in_header
+        .map(|in_header| in_header.address)
         .or(in_name)
         .or_else(|| in_local_part(local))?;
     Mailbox::new(&address, name)
@@ -47,39 +47,39 @@ pub(super) fn original(head: &Fields<'_>) -> Option<Mailbox> {
 
 /// Splits `Shop - bills at shop.example`, `Shop 'bills(a)shop.example'` or
 /// `bills@shop.example [via Relay]`.
-fn split_name(shown: &str) -> (&str, Option<String>) {
-    let is_apart = |letter: char| letter.is_whitespace() || "'\"<>[](),".contains(letter);
-    let address = |mark: &str| {
-        let (before, behind) = shown.rsplit_once(mark)?;
-        let local = before.rsplit(is_apart).next()?;
-        let host = behind.split(is_apart).next()?;
+fn split_name(display_name: &str) -> (&str, Option<String>) {
+    let is_delimiter = |letter: char| letter.is_whitespace() || "'\"<>[](),".contains(letter);
+    let split_at_mark = |mark: &str| {
+        let (before, after) = display_name.rsplit_once(mark)?;
+        let local = before.rsplit(is_delimiter).next()?;
+        let host = after.split(is_delimiter).next()?;
         if local.is_empty() || registered_domain(&host.to_lowercase()).is_none() {
             return None;
         }
         let name = before[..before.len() - local.len()]
-            .trim_end_matches(|letter| is_apart(letter) || letter == '-');
+            .trim_end_matches(|letter| is_delimiter(letter) || letter == '-');
         Some((name, Some(format!("{local}@{host}"))))
     };
 
     ["@", "(a)", " at "]
         .into_iter()
-        .find_map(address)
-        .unwrap_or((shown, None))
+        .find_map(split_at_mark)
+        .unwrap_or((display_name, None))
 }
 
 /// Reads `alias+bills=shop.example`, `ra+bills.at.shop.example+code` or
 /// `bills_at_shop_example_code`.
 fn in_local_part(local: &str) -> Option<String> {
-    let (before, behind) = ["=", ".at.", "_at_"]
+    let (before, after) = ["=", ".at.", "_at_"]
         .into_iter()
         .find_map(|mark| local.rsplit_once(mark))?;
     let mailbox = before.rsplit('+').next()?;
-    let behind = behind.split('+').next()?;
-    let host = match behind.split_once('_') {
+    let after = after.split('+').next()?;
+    let host = match after.split_once('_') {
         Some((host, _)) if host.contains('.') => host.to_owned(),
         // Underscores stand for the points, and the service's own codes follow the host.
         Some(_) => {
-            let labels = Vec::from_iter(behind.split('_'));
+            let labels: Vec<_> = after.split('_').collect();
             let mut hosts = (2..labels.len())
                 .rev()
                 .map(|count| labels[..count].join("."));
@@ -88,7 +88,7 @@ fn in_local_part(local: &str) -> Option<String> {
             };
             hosts.clone().find(is_known).or_else(|| hosts.next_back())?
         }
-        None => behind.to_owned(),
+        None => after.to_owned(),
     };
     registered_domain(&host).map(|_| format!("{mailbox}@{host}"))
 }

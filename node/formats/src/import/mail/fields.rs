@@ -28,6 +28,7 @@ impl Mailbox {
     }
 }
 
+/// The undecoded header fields of a mail.
 pub(super) struct Fields<'m> {
     /// Each field's name and all its bytes, from the top.
     all: Vec<(&'m [u8], &'m [u8])>,
@@ -40,13 +41,14 @@ impl<'m> Fields<'m> {
     pub(super) fn of(mail: &'m [u8]) -> Self {
         let mut all = Vec::with_capacity(32);
         let mut start = 0;
-        for end in memchr::memchr_iter(b'\n', mail)
-            .filter(|end| !matches!(mail.get(end + 1), Some(b' ' | b'\t')))
-        {
+        // A line that begins with a blank continues the field before it.
+        let field_ends = memchr::memchr_iter(b'\n', mail)
+            .filter(|end| !matches!(mail.get(end + 1), Some(b' ' | b'\t')));
+        let ends_name =
+            |byte: &u8| !matches!(byte, b'-' | b'_' | b'.') && !byte.is_ascii_alphanumeric();
+        for end in field_ends {
             let header = &mail[start..=end];
-            match header.iter().position(|byte| {
-                !matches!(byte, b'-' | b'_' | b'.') && !byte.is_ascii_alphanumeric()
-            }) {
+            match header.iter().position(ends_name) {
                 Some(colon @ 1..) if header[colon] == b':' => all.push((&header[..colon], header)),
                 _ => break,
             }
@@ -59,17 +61,17 @@ impl<'m> Fields<'m> {
         }
     }
 
-    /// The undecoded values of the fields of this name, each with its place from the top.
+    /// The undecoded values of the fields of this name, each with its index from the top.
     pub(super) fn raw(&self, name: &'static str) -> impl Iterator<Item = (usize, String)> {
         let named = self
             .all
             .iter()
             .enumerate()
             .filter(|(_, (known, _))| known.eq_ignore_ascii_case(name.as_bytes()));
-        named.map(|(place, (name, bytes))| {
+        named.map(|(index, (name, bytes))| {
             let value = String::from_utf8_lossy(&bytes[name.len() + 1..]);
             (
-                place,
+                index,
                 value.split_ascii_whitespace().collect::<Vec<_>>().join(" "),
             )
         })
@@ -93,15 +95,11 @@ impl<'m> Fields<'m> {
 
     /// The decoded value of the topmost header of this name.
     pub(super) fn get(&self, name: &str) -> Option<String> {
-        Some(
-            self.stream(name)?
-                .parse_unstructured()
-                .as_text()
-                .unwrap_or_default()
-                .to_owned(),
-        )
+        let value = self.stream(name)?.parse_unstructured();
+        Some(value.as_text().unwrap_or_default().to_owned())
     }
 
+    /// The decoded value in lower case. It is empty if there is no such header.
     pub(super) fn text(&self, name: &str) -> String {
         self.get(name).unwrap_or_default().to_lowercase()
     }
@@ -143,7 +141,7 @@ impl<'m> Fields<'m> {
     }
 }
 
-/// Only the years from 1980 to 2100 are taken for a mail's.
+/// Converts a header's date to RFC 3339. Only the years from 1980 to 2100 are accepted.
 fn time(text: &str) -> Option<String> {
     let parsed = MessageStream::new(format!("{text}\n").as_bytes())
         .parse_date()

@@ -67,6 +67,7 @@ impl Head {
     pub fn parse(headers: &[u8], provider: &Provider) -> Self {
         let fields = Fields::of(&headers[..headers.len().min(MAIL_HEAD_MAX_BYTES)]);
         let results = Results::of(&fields, Some(provider));
+
         let outer = fields
             .mailbox("from")
             .map(|from| from.address)
@@ -77,105 +78,121 @@ impl Head {
         let verdict = results
             .confirm(domain)
             .map(|is_confirmed| is_confirmed && original.is_none());
-        let raw = |name| {
-            fields
-                .raw(name)
-                .next()
-                .map(|(_, value)| value)
-                .unwrap_or_default()
-        };
-        let has = |name| fields.raw(name).next().is_some();
-
-        let mut thread = [ids(&raw("in-reply-to")), ids(&raw("references"))].concat();
-        if thread.len() > THREAD_MAX {
-            thread.drain(THREAD_MAX / 2..thread.len() - THREAD_MAX / 2);
-        }
         let confirmed = if verdict == Some(true) {
             domain.to_owned()
         } else {
             String::new()
         };
-        let named = ["message-id", "from", "date", "subject"]
-            .map(raw)
-            .join("\n");
-        let digest = Sha256::new()
-            .chain_update(&confirmed)
-            .chain_update("\n")
-            .chain_update(named);
-        // Without an id, only the way that it took tells one mail from the next.
-        let digest = digest
-            .chain_update(if has("message-id") {
-                String::new()
-            } else {
-                raw("received")
-            })
-            .finalize();
+
+        let mut thread = ids(&first_value(&fields, "in-reply-to"));
+        thread.extend(ids(&first_value(&fields, "references")));
+        if thread.len() > THREAD_MAX {
+            thread.drain(THREAD_MAX / 2..thread.len() - THREAD_MAX / 2);
+        }
+
+        let has = |name| fields.raw(name).next().is_some();
+        let is_automatic = (has("auto-submitted")
+            && !fields.text("auto-submitted").starts_with("no"))
+            || has("x-autoreply")
+            || has("x-autorespond")
+            || fields.text("precedence") == "auto_reply";
+        let is_report = fields.text("content-type").starts_with("multipart/report")
+            || matches!(local, "mailer-daemon" | "postmaster")
+            || fields.text("from").contains("mailer-daemon")
+            || has("x-failed-recipients")
+            || (first_value(&fields, "return-path") == "<>" && thread.is_empty());
+        let company = match judge(&fields, &results, Some(provider)) {
+            Some(Author::Company(sender)) => Some(sender),
+            _ => None,
+        };
+
+        let message_id = ids(&first_value(&fields, "message-id")).into_iter().next();
         let subject = fields.get("subject").unwrap_or_default();
         Self {
+            from: original.map_or_else(|| outer.clone(), |original| original.address),
             has_failed: verdict.is_none(),
-            message_id: ids(&raw("message-id"))
-                .into_iter()
-                .next()
-                .unwrap_or_default(),
+            message_id: message_id.unwrap_or_default(),
+            thread,
             is_about_money: paper::is_about_money(&subject),
             subject: plain(&subject).trim().chars().take(SUBJECT_MAX).collect(),
-            is_automatic: has("auto-submitted") && !fields.text("auto-submitted").starts_with("no")
-                || has("x-autoreply")
-                || has("x-autorespond")
-                || fields.text("precedence") == "auto_reply",
-            is_report: fields.text("content-type").starts_with("multipart/report")
-                || matches!(local, "mailer-daemon" | "postmaster")
-                || fields.text("from").contains("mailer-daemon")
-                || has("x-failed-recipients")
-                || raw("return-path") == "<>" && thread.is_empty(),
-            digest: digest
-                .iter()
-                .take(8)
-                .fold(0, |number, byte| number << 8 | u64::from(*byte)),
-            company: match judge(&fields, &results, Some(provider)) {
-                Some(Author::Company(sender)) => Some(sender),
-                _ => None,
-            },
-            from: original.map_or_else(|| outer.clone(), |original| original.address),
+            is_automatic,
+            is_report,
+            digest: mail_digest(&fields, &confirmed),
             confirmed,
-            thread,
+            company,
         }
     }
 
     /// Whether [`Self::parse`] could have made it.
     #[must_use]
     pub fn is_sound(&self) -> bool {
-        let fits = |text: &str, most: usize| text.chars().count() <= most && plain(text) == text;
-        let is_time = |text: &str| text.is_empty() || text.parse::<jiff::Timestamp>().is_ok();
         let domain = self
             .from
             .rsplit_once('@')
             .and_then(|(_, host)| registered_domain(host));
-        fits(&self.from, ADDRESS_MAX)
-            && fits(&self.subject, SUBJECT_MAX)
-            && (self.confirmed.is_empty() || domain == Some(&self.confirmed) && !self.has_failed)
+        let is_confirmation_valid =
+            self.confirmed.is_empty() || (domain == Some(&self.confirmed) && !self.has_failed);
+
+        is_plain_text(&self.from, ADDRESS_MAX)
+            && is_plain_text(&self.subject, SUBJECT_MAX)
+            && is_confirmation_valid
             && (self.message_id.is_empty() || is_id(&self.message_id))
             && self.thread.len() <= THREAD_MAX
             && self.thread.iter().all(|id| is_id(id))
-            && self.company.as_ref().is_none_or(|sender| {
-                !self.has_failed
-                    && sender.proven != self.confirmed.is_empty()
-                    && domain.is_some_and(|domain| sender.sender.ends_with(domain))
-                    && (
-                        sender.mails,
-                        sender.purchases.saturating_add(sender.ads) <= 1,
-                    ) == (1, true)
-                    && fits(&sender.sender, 4 * NAME_MAX + 2 * ADDRESS_MAX)
-                    && [&sender.name, &sender.to, &sender.reply]
-                        .iter()
-                        .all(|text| fits(text, 2 * ADDRESS_MAX))
-                    && [&sender.first, &sender.last, &sender.last_ad]
-                        .iter()
-                        .all(|text| is_time(text))
-                    && (sender.unsubscribe.is_empty()
-                        || sender.proven && is_https(&sender.unsubscribe))
-            })
+            && self
+                .company
+                .as_ref()
+                .is_none_or(|sender| self.is_valid_sender(sender, domain))
     }
+
+    /// Whether `sender` describes this one mail, whose author is at `domain`.
+    fn is_valid_sender(&self, sender: &Sender, domain: Option<&str>) -> bool {
+        let is_time = |text: &&String| text.is_empty() || text.parse::<jiff::Timestamp>().is_ok();
+        let matches_mail = !self.has_failed
+            && sender.proven != self.confirmed.is_empty()
+            && domain.is_some_and(|domain| sender.sender.ends_with(domain));
+        let counts_one_mail = sender.mails == 1 && sender.purchases.saturating_add(sender.ads) <= 1;
+        let texts = [&sender.name, &sender.to, &sender.reply];
+        let times = [&sender.first, &sender.last, &sender.last_ad];
+
+        matches_mail
+            && counts_one_mail
+            && is_plain_text(&sender.sender, 4 * NAME_MAX + 2 * ADDRESS_MAX)
+            && texts
+                .iter()
+                .all(|text| is_plain_text(text, 2 * ADDRESS_MAX))
+            && times.iter().all(is_time)
+            && (sender.unsubscribe.is_empty() || (sender.proven && is_https(&sender.unsubscribe)))
+    }
+}
+
+fn is_plain_text(text: &str, max_chars: usize) -> bool {
+    text.chars().count() <= max_chars && plain(text) == text
+}
+
+/// The undecoded value of the topmost field of this name, or an empty text.
+fn first_value(fields: &Fields<'_>, name: &'static str) -> String {
+    fields
+        .raw(name)
+        .next()
+        .map(|(_, value)| value)
+        .unwrap_or_default()
+}
+
+/// Identifies a mail by its headers and by the domain that was `confirmed` for it.
+fn mail_digest(fields: &Fields<'_>, confirmed: &str) -> u64 {
+    let values = ["message-id", "from", "date", "subject"].map(|name| first_value(fields, name));
+    let mut hasher = Sha256::new();
+    hasher.update(confirmed);
+    hasher.update("\n");
+    hasher.update(values.join("\n"));
+    // Without an id, only the route that it took tells one mail from the next.
+    if fields.raw("message-id").next().is_none() {
+        hasher.update(first_value(fields, "received"));
+    }
+
+    let digest = hasher.finalize();
+    u64::from_be_bytes(*digest.first_chunk().expect("a digest has 32 bytes"))
 }
 
 fn ids(text: &str) -> Vec<String> {
@@ -226,7 +243,7 @@ impl Heads {
         match stream.and_then(|stream| Self::receive(stream, mails.len())) {
             Ok(heads) => Ok(heads.into_iter().map(Ok).collect()),
             Err(Stopped::NotStarted) => Err(Stopped::NotStarted),
-            Err(why) if mails.len() <= 1 => Ok(vec![Err(why); mails.len()]),
+            Err(cause) if mails.len() <= 1 => Ok(vec![Err(cause); mails.len()]),
             Err(_) => {
                 let (earlier, later) = mails.split_at(mails.len() / 2);
                 Ok([self.read(earlier)?, self.read(later)?].concat())
@@ -239,13 +256,16 @@ impl Heads {
         mut stream: Stream<impl Read + Seek>,
         count: usize,
     ) -> Result<Vec<Head>, Stopped> {
-        let next = |_| {
-            Some(stream.json(FRAME_MAX_BYTES)?)
-                .filter(Head::is_sound)
-                .ok_or(Stopped::Crashed)
-        };
-        let heads = (0..count).map(next).collect::<Result<_, _>>()?;
-        stream.end().map(|()| heads)
+        let mut heads = Vec::with_capacity(count);
+        for _ in 0..count {
+            let head: Head = stream.json(FRAME_MAX_BYTES)?;
+            if !head.is_sound() {
+                return Err(Stopped::Crashed);
+            }
+            heads.push(head);
+        }
+        stream.end()?;
+        Ok(heads)
     }
 }
 

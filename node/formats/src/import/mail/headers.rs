@@ -11,63 +11,69 @@ use super::{
     fields::{Fields, Mailbox},
     results::{Provider, Results},
 };
-use crate::text::plain;
+use crate::text::{plain, registered_domain};
 
 type Words = LazyLock<HashSet<&'static str>>;
 
 /// Mail providers at which anybody can have a mailbox, under any top-level domain.
 static PROVIDERS: Words = LazyLock::new(|| {
     words(
-        "gmail googlemail outlook hotmail live msn yahoo ymail rocketmail aol icloud me mac proton protonmail pm \
-         tuta tutanota gmx web mail email mailbox posteo fastmail hey zoho zohomail yandex orange wanadoo free sfr \
-         neuf bbox numericable club-internet aliceadsl mailo laposte.net t-online freenet bluewin ik skynet telenet \
-         ziggo libero virgilio tiscali seznam wp onet btinternet sky virginmedia comcast verizon att sbcglobal qq \
-         163 naver riseup disroot mailfence runbox startmail",
+        "gmail googlemail outlook hotmail live msn yahoo ymail rocketmail aol icloud me mac \
+         proton protonmail pm tuta tutanota gmx web mail email mailbox posteo fastmail hey zoho \
+         zohomail yandex orange wanadoo free sfr neuf bbox numericable club-internet aliceadsl \
+         mailo laposte.net t-online freenet bluewin ik skynet telenet ziggo libero virgilio \
+         tiscali seznam wp onet btinternet sky virginmedia comcast verizon att sbcglobal qq 163 \
+         naver riseup disroot mailfence runbox startmail",
     )
 });
 /// Services from whose domains many shops send their mail or their bills.
 static MAILERS: Words = LazyLock::new(|| {
     words(
-        "brevosend brevo sendinblue mailin sender-sib mailchimp mailchimpapp mcsv mcdlv rsgsv mandrillapp shopify \
-         shopifyemail myshopify sendgrid mailgun mailjet amazonses sparkpostmail postmarkapp klaviyo klaviyomail \
-         ccsend constantcontact createsend mailerlite mlsend hubspotemail hs-send wixemails wixshoutout \
-         squarespace squarespace-mail substack beehiiv omnisend soundest getresponse aweber acemsend sarbacane \
-         zendesk freshdesk intuit xero stripe paypal squareup sumup pennylane qonto freshbooks waveapps sevdesk \
-         lexoffice zohoinvoice zohobooks simplelogin passmail passinbox anonaddy mozmail duck 33mail",
+        "brevosend brevo sendinblue mailin sender-sib mailchimp mailchimpapp mcsv mcdlv rsgsv \
+         mandrillapp shopify shopifyemail myshopify sendgrid mailgun mailjet amazonses \
+         sparkpostmail postmarkapp klaviyo klaviyomail ccsend constantcontact createsend \
+         mailerlite mlsend hubspotemail hs-send wixemails wixshoutout squarespace \
+         squarespace-mail substack beehiiv omnisend soundest getresponse aweber acemsend \
+         sarbacane zendesk freshdesk intuit xero stripe paypal squareup sumup pennylane qonto \
+         freshbooks waveapps sevdesk lexoffice zohoinvoice zohobooks simplelogin passmail \
+         passinbox anonaddy mozmail duck 33mail",
     )
 });
 /// Role mailboxes that somebody reads.
 static DESKS: Words = LazyLock::new(|| {
     words(
-        "contact info support service serviceclient serviceclients customerservice hello bonjour help accueil \
-         privacy dpo",
+        "contact info support service serviceclient serviceclients customerservice hello bonjour \
+         help accueil privacy dpo",
     )
 });
 /// Role mailboxes that only send.
 static ROBOTS: Words = LazyLock::new(|| {
     words(
-        "news newsletter notification notifications facture factures facturation billing invoice invoices order \
-         orders commande commandes account accounts marketing sales shop boutique",
+        "news newsletter notification notifications facture factures facturation billing invoice \
+         invoices order orders commande commandes account accounts marketing sales shop boutique",
     )
 });
 /// Words around a company's name that are no part of it.
 static FILLERS: Words = LazyLock::new(|| {
     words(
-        "service services client clients customer particuliers support team equipe lequipe newsletter news info \
-         facture factures billing noreply votre your mobile payments europe eu france fr com sa sas sarl gmbh ltd \
-         inc bv ab",
+        "service services client clients customer particuliers support team equipe lequipe \
+         newsletter news info facture factures billing noreply votre your mobile payments europe \
+         eu france fr com sa sas sarl gmbh ltd inc bv ab",
     )
 });
 static PURCHASES: Words = LazyLock::new(|| {
     words(
-        "invoice bill receipt order parcel shipped dispatched booking ticket contract facture commande colis \
-         expédié expédiée réservation billet contrat échéance rechnung bestellung paket buchung",
+        "invoice bill receipt order parcel shipped dispatched booking ticket contract facture \
+         commande colis expédié expédiée réservation billet contrat échéance rechnung bestellung \
+         paket buchung",
     )
 });
 
 /// The words among those that a friend hardly writes, unlike "ticket", "contract" or "Bill".
 const INVOICES: [&str; 3] = ["invoice", "facture", "rechnung"];
 const NO_REPLY: [&str; 3] = ["noreply", "donotreply", "nepasrepondre"];
+/// How the subject of a reply or of a forwarded mail begins.
+const REPLY_PREFIXES: [&str; 8] = ["re:", "re :", "aw:", "fw:", "fwd:", "tr:", "tr :", "wg:"];
 
 /// The most characters in a company's name.
 pub(super) const NAME_MAX: usize = 60;
@@ -149,150 +155,242 @@ pub(super) fn is_mail(bytes: &[u8]) -> bool {
 
 /// The author of a mail, or `None` if the bytes are not a mail.
 pub(super) fn author(mail: &[u8]) -> Option<Author> {
-    let head = Fields::of(mail);
-    head.get("from")
-        .map(|_| judge(&head, &Results::of(&head, None), None).unwrap_or(Author::Ignored))
+    let fields = Fields::of(mail);
+    fields.get("from")?;
+    let results = Results::of(&fields, None);
+    Some(judge(&fields, &results, None).unwrap_or(Author::Ignored))
 }
 
-/// `provider` is known for a connected mailbox, and not for an archive.
+/// Decides whether a company or a private person wrote a mail. Returns `None` for a mail that is
+/// ignored. `provider` is known for a connected mail account, and not for an archive.
 pub(super) fn judge(
-    head: &Fields<'_>,
+    fields: &Fields<'_>,
     results: &Results,
     provider: Option<&Provider>,
 ) -> Option<Author> {
-    let outer = head.mailbox("from")?;
-    let original = alias::original(head);
-    let proven = results.confirm(crate::text::registered_domain(
-        outer.address.rsplit_once('@')?.1,
-    )?)?;
-    let proven = proven && original.is_none();
-    let Mailbox {
-        address: from,
-        name: shown,
-    } = original.unwrap_or(outer);
-    let (local, host) = from.rsplit_once('@')?;
-    // A provider keeps `no-reply` for itself, but gives `noreply.kevin` or `in.fo` to anybody.
-    let is_reserved = DESKS.contains(local)
-        || ROBOTS.contains(local)
-        || NO_REPLY.contains(&local.replace(['-', '_'], "").as_str());
-    let local = key(local);
-    let domain = crate::text::registered_domain(host)?;
-    let is_aside = |label: &str| {
-        matches!(
-            label.trim(),
-            "spam" | "sent" | "drafts" | "envoyé" | "messages envoyés"
-        )
-    };
-    if matches!(local.as_str(), "mailerdaemon" | "postmaster")
-        || head.text("x-spam-flag") == "yes"
-        || head.text("x-gmail-labels").split(',').any(is_aside)
-    {
+    let outer = fields.mailbox("from")?;
+    let original = alias::original(fields);
+    let (_, outer_host) = outer.address.rsplit_once('@')?;
+    let is_confirmed = results.confirm(registered_domain(outer_host)?)? && original.is_none();
+
+    let mailbox = original.unwrap_or(outer);
+    let evidence = AuthorEvidence::new(fields, &mailbox, provider)?;
+    if evidence.is_ignored(fields) {
         return None;
     }
-    let shown: String = plain(&shown).trim().chars().take(NAME_MAX).collect();
+    if evidence.is_private_person(fields, provider) {
+        return Some(Author::Person(evidence.display_name));
+    }
+    Some(Author::Company(evidence.into_sender(
+        fields,
+        results,
+        is_confirmed,
+    )))
+}
 
-    // A discussion list puts its bulk headers on what people write.
-    let is_discussion = head.text("list-post").contains("mailto:");
-    let is_bulk = ["list-unsubscribe", "list-id"]
-        .iter()
-        .any(|name| head.get(name).is_some())
-        || head.text("precedence") == "bulk" && head.text("auto-submitted") != "auto-replied";
-    let is_desk = DESKS.contains(local.as_str());
-    let is_robot =
-        ROBOTS.contains(local.as_str()) || NO_REPLY.iter().any(|word| local.contains(word));
-    let is_personal = !is_desk && !is_robot && (!is_bulk || is_discussion);
-    let is_neighbour = provider.is_some_and(|provider| provider.gives_addresses_at(domain));
-    let at_provider = host == domain && (is_provider(domain) || is_neighbour);
-    let own_name =
-        name_within(&shown, domain).filter(|name| !is_personal || key(name) == key(label(domain)));
-    let is_the_provider = is_reserved && (own_name.is_some() || shown.is_empty());
-    let shown = if key(&shown).is_empty() {
-        from.clone()
-    } else {
-        shown
-    };
-    let subject = head.text("subject");
-    let words = || subject.split(|letter: char| !letter.is_alphabetic());
-    let is_purchase = words().any(|word| PURCHASES.contains(word));
-    // A relative writes from work under their own name. So does a firm's clerk, but then about a
-    // bill or a contract.
-    let is_passed_on = ["re:", "re :", "aw:", "fw:", "fwd:", "tr:", "tr :", "wg:"]
-        .iter()
-        .any(|it| subject.starts_with(it));
-    let is_at_work =
-        own_name.is_none() && is_own_mailbox(&shown, &local) && (!is_purchase || is_passed_on);
-    if is_personal && (at_provider || is_discussion || is_at_work) {
-        return Some(Author::Person(shown));
+/// What the address, the display name and the subject of a mail say about its author.
+struct AuthorEvidence<'m> {
+    address: &'m str,
+    host: &'m str,
+    /// The registered domain of `host`.
+    domain: &'m str,
+    /// The [`key`] of the part before the `@`.
+    local_key: String,
+    /// The name that is shown, or the address if there is none.
+    display_name: String,
+    /// The part of the display name that spells out the domain.
+    domain_name: Option<String>,
+    /// In lower case.
+    subject: String,
+    is_bulk: bool,
+    is_discussion: bool,
+    /// Whether it is a role mailbox that somebody reads.
+    is_staffed: bool,
+    /// Whether it is a role mailbox that only sends.
+    is_automated: bool,
+    /// Whether neither the mailbox nor bulk headers suggest a company.
+    seems_personal: bool,
+    /// Whether the user's own address is at the same domain.
+    is_neighbour: bool,
+    /// Whether anybody can have an address at this host.
+    is_at_provider: bool,
+    /// Whether such a provider wrote the mail itself.
+    is_provider_itself: bool,
+}
+
+impl<'m> AuthorEvidence<'m> {
+    /// Returns `None` if the address has no registered domain.
+    fn new(fields: &Fields<'_>, mailbox: &'m Mailbox, provider: Option<&Provider>) -> Option<Self> {
+        let (local, host) = mailbox.address.rsplit_once('@')?;
+        let domain = registered_domain(host)?;
+        let local_key = key(local);
+        let name: String = plain(&mailbox.name).trim().chars().take(NAME_MAX).collect();
+
+        // A discussion list puts its bulk headers on what people write.
+        let is_discussion = fields.text("list-post").contains("mailto:");
+        let is_bulk = fields.get("list-unsubscribe").is_some()
+            || fields.get("list-id").is_some()
+            || (fields.text("precedence") == "bulk"
+                && fields.text("auto-submitted") != "auto-replied");
+        let is_staffed = DESKS.contains(local_key.as_str());
+        let is_automated = ROBOTS.contains(local_key.as_str())
+            || NO_REPLY.iter().any(|word| local_key.contains(word));
+        let seems_personal = !is_staffed && !is_automated && (!is_bulk || is_discussion);
+        let domain_name = name_within(&name, domain)
+            .filter(|name| !seems_personal || key(name) == key(label(domain)));
+
+        // A provider keeps `no-reply` for itself, but gives `noreply.kevin` or `in.fo` to anybody.
+        let is_reserved = DESKS.contains(local)
+            || ROBOTS.contains(local)
+            || NO_REPLY.contains(&local.replace(['-', '_'], "").as_str());
+        let is_provider_itself = is_reserved && (domain_name.is_some() || name.is_empty());
+        let is_neighbour = provider.is_some_and(|provider| provider.gives_addresses_at(domain));
+        let display_name = if key(&name).is_empty() {
+            mailbox.address.clone()
+        } else {
+            name
+        };
+
+        Some(Self {
+            address: &mailbox.address,
+            host,
+            domain,
+            local_key,
+            display_name,
+            domain_name,
+            subject: fields.text("subject"),
+            is_bulk,
+            is_discussion,
+            is_staffed,
+            is_automated,
+            seems_personal,
+            is_neighbour,
+            is_at_provider: host == domain && (is_provider(domain) || is_neighbour),
+            is_provider_itself,
+        })
     }
-    // Nobody looks through what a mailbox brings before it is kept, so there a doubt counts for the
-    // private person.
-    let is_business = if is_own_mailbox(&shown, &local) {
-        words().any(|word| INVOICES.contains(&word))
-    } else {
-        is_purchase
-    };
-    let has_no_sign = own_name.is_none()
-        && (!is_business || is_passed_on)
-        && head.text("auto-submitted") != "auto-generated";
-    if is_personal && provider.is_some() && (is_neighbour || has_no_sign) {
-        return Some(Author::Person(shown));
+
+    /// Whether the mail is a bounce, spam, or the user's own.
+    fn is_ignored(&self, fields: &Fields<'_>) -> bool {
+        let is_ignored_folder = |folder: &str| {
+            matches!(
+                folder.trim(),
+                "spam" | "sent" | "drafts" | "envoyé" | "messages envoyés"
+            )
+        };
+        matches!(self.local_key.as_str(), "mailerdaemon" | "postmaster")
+            || fields.text("x-spam-flag") == "yes"
+            || fields
+                .text("x-gmail-labels")
+                .split(',')
+                .any(is_ignored_folder)
     }
-    let at_mailer = is_mailer(domain) && own_name.is_none() && shown != from;
-    let (sender, name) = match () {
-        // Shops may even share the mailbox, so that only their names tell them apart.
-        () if at_mailer => (format!("{} via @{domain}", key(&shown)), shown),
-        () if at_provider && !is_the_provider => (from.clone(), shown),
-        () => (
-            domain.to_owned(),
-            own_name.unwrap_or_else(|| name_of_domain(domain)),
-        ),
-    };
-    let at = head
-        .written()
-        .or_else(|| head.received())
-        .unwrap_or_default();
-    let is_ad = is_bulk && !is_purchase;
-    Some(Author::Company(Sender {
-        reply: if proven && !is_robot && !at_mailer && (is_desk || sender == from) {
-            from.clone()
+
+    fn subject_words(&self) -> impl Iterator<Item = &str> {
+        self.subject.split(|letter: char| !letter.is_alphabetic())
+    }
+
+    fn is_about_purchase(&self) -> bool {
+        self.subject_words().any(|word| PURCHASES.contains(word))
+    }
+
+    fn is_private_person(&self, fields: &Fields<'_>, provider: Option<&Provider>) -> bool {
+        if !self.seems_personal {
+            return false;
+        }
+
+        // A relative writes from work under their own name. So does a firm's clerk, but then about
+        // a bill or a contract.
+        let is_reply = REPLY_PREFIXES
+            .iter()
+            .any(|prefix| self.subject.starts_with(prefix));
+        let is_named_mailbox = is_own_mailbox(&self.display_name, &self.local_key);
+        let is_at_work = self.domain_name.is_none()
+            && is_named_mailbox
+            && (!self.is_about_purchase() || is_reply);
+        if self.is_at_provider || self.is_discussion || is_at_work {
+            return true;
+        }
+
+        // Nobody reviews what a connected mail account brings before it is stored, so there a doubt
+        // counts for the private person.
+        let is_business = if is_named_mailbox {
+            self.subject_words().any(|word| INVOICES.contains(&word))
         } else {
-            String::new()
-        },
-        host: if sender == domain && host != domain {
-            plain(host).chars().take(253).collect()
+            self.is_about_purchase()
+        };
+        let has_no_sign_of_company = self.domain_name.is_none()
+            && (!is_business || is_reply)
+            && fields.text("auto-submitted") != "auto-generated";
+        provider.is_some() && (self.is_neighbour || has_no_sign_of_company)
+    }
+
+    /// Summarises this one mail of a company.
+    fn into_sender(self, fields: &Fields<'_>, results: &Results, is_confirmed: bool) -> Sender {
+        let Self {
+            address,
+            host,
+            domain,
+            ..
+        } = self;
+        let is_purchase = self.is_about_purchase();
+        let is_ad = self.is_bulk && !is_purchase;
+        let is_via_service =
+            is_mailer(domain) && self.domain_name.is_none() && self.display_name != address;
+        let (id, name) = if is_via_service {
+            // Shops may even share the mailbox, so that only their names tell them apart.
+            (
+                format!("{} via @{domain}", key(&self.display_name)),
+                self.display_name,
+            )
+        } else if self.is_at_provider && !self.is_provider_itself {
+            (address.to_owned(), self.display_name)
         } else {
-            String::new()
-        },
-        sender,
-        name,
-        proven,
-        mails: 1,
-        purchases: is_purchase.into(),
-        ads: is_ad.into(),
-        last_ad: if is_ad {
-            head.received().unwrap_or_else(|| at.clone())
-        } else {
-            String::new()
-        },
-        unsubscribe: if proven {
-            results.one_click(head, domain).unwrap_or_default()
-        } else {
-            String::new()
-        },
-        first: at.clone(),
-        last: at,
-        to: head
+            let name = self.domain_name.unwrap_or_else(|| name_of_domain(domain));
+            (domain.to_owned(), name)
+        };
+
+        let time = fields
+            .written()
+            .or_else(|| fields.received())
+            .unwrap_or_default();
+        let recipient = fields
             .mailbox("delivered-to")
-            .or_else(|| head.mailbox("to"))
-            .map(|to| to.address)
-            .unwrap_or_default(),
-    }))
+            .or_else(|| fields.mailbox("to"));
+        let mut sender = Sender {
+            sender: id,
+            name,
+            proven: is_confirmed,
+            mails: 1,
+            purchases: is_purchase.into(),
+            ads: is_ad.into(),
+            first: time.clone(),
+            last: time.clone(),
+            to: recipient.map(|to| to.address).unwrap_or_default(),
+            ..Sender::default()
+        };
+
+        if sender.sender == domain && host != domain {
+            sender.host = plain(host).chars().take(253).collect();
+        }
+        if is_ad {
+            sender.last_ad = fields.received().unwrap_or(time);
+        }
+        if is_confirmed {
+            sender.unsubscribe = results.one_click(fields, domain).unwrap_or_default();
+            let takes_replies = self.is_staffed || sender.sender == address;
+            if takes_replies && !self.is_automated && !is_via_service {
+                sender.reply = address.to_owned();
+            }
+        }
+        sender
+    }
 }
 
 /// Whether a mailbox is named after the person whose full name is shown, as `c.roussel` is after
 /// Claire Roussel.
-fn is_own_mailbox(shown: &str, local: &str) -> bool {
-    let names: Vec<String> = shown
+fn is_own_mailbox(display_name: &str, local: &str) -> bool {
+    let names: Vec<String> = display_name
         .split([' ', ',', '.', '_', '@'])
         .map(key)
         .filter(|name| !name.is_empty())
@@ -303,7 +401,7 @@ fn is_own_mailbox(shown: &str, local: &str) -> bool {
             .any(|name| name.len() > 2 && local.contains(name.as_str()))
     };
 
-    match shown.split_once('@') {
+    match display_name.split_once('@') {
         Some((mailbox, _)) => mailbox
             .split_once('.')
             .is_some_and(|(_, family)| !is_filler(family)),
@@ -313,19 +411,19 @@ fn is_own_mailbox(shown: &str, local: &str) -> bool {
 
 /// The part of a display name that spells out the domain in whole words. A name that doesn't may be
 /// anybody's.
-fn name_within(shown: &str, domain: &str) -> Option<String> {
-    let wanted = key(label(domain));
-    let words: Vec<&str> = shown.split([' ', '.', ',', ':', '(', ')']).collect();
+fn name_within(display_name: &str, domain: &str) -> Option<String> {
+    let domain_key = key(label(domain));
+    let words: Vec<&str> = display_name.split([' ', '.', ',', ':', '(', ')']).collect();
     let keys: Vec<String> = words.iter().map(|word| key(word)).collect();
     let starts = (0..keys.len())
-        .filter(|start| !keys[*start].is_empty() && wanted.starts_with(&keys[*start]));
+        .filter(|start| !keys[*start].is_empty() && domain_key.starts_with(&keys[*start]));
     let mut runs = starts.flat_map(|start| (start + 1..=keys.len()).map(move |end| start..end));
-    let run = runs.find(|run| keys[run.clone()].concat() == wanted)?;
+    let run = runs.find(|run| keys[run.clone()].concat() == domain_key)?;
 
     // One extra word is part of the name, as in "Assurances Belvoir". Several are a person's name
     // or a slogan.
     let is_whole = words.len() == run.len() + 1
-        && !shown.contains('.')
+        && !display_name.contains('.')
         && !keys
             .iter()
             .any(|word| word.is_empty() || FILLERS.contains(word.as_str()));
@@ -338,7 +436,7 @@ fn name_within(shown: &str, domain: &str) -> Option<String> {
 
 /// Makes a name from a domain, such as `Colis Hermine` from `colis-hermine.fr`.
 pub(super) fn name_of_domain(domain: &str) -> String {
-    let capital = |word: &str| {
+    let capitalise = |word: &str| {
         word.chars()
             .take(1)
             .flat_map(char::to_uppercase)
@@ -347,7 +445,7 @@ pub(super) fn name_of_domain(domain: &str) -> String {
     };
     label(domain)
         .split('-')
-        .map(capital)
+        .map(capitalise)
         .collect::<Vec<String>>()
         .join(" ")
 }

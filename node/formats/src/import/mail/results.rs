@@ -19,13 +19,14 @@ use crate::{import::limits::UNSUBSCRIBE_MAX_BYTES, text::registered_domain};
 /// Where a provider puts its result.
 #[derive(Clone, Copy, PartialEq)]
 enum Place {
+    /// Above the `Received` of the hop by which the mail came in from outside.
     AboveEntry,
     /// It adds one to every mail, perhaps below the `Received` of its own server.
     Topmost,
 }
 
 /// The domain of an IMAP server, the domain by which that provider names its results, and their
-/// place.
+/// position.
 const KNOWN: [(&str, &str, Place); 12] = [
     ("gmail.com", "google.com", Place::Topmost),
     ("googlemail.com", "google.com", Place::Topmost),
@@ -75,9 +76,11 @@ impl Provider {
         let known = KNOWN
             .iter()
             .find(|(server, named, _)| *server == self.server && *named == domain);
-        known
-            .map(|(.., place)| *place)
-            .or((domain == self.address || domain == self.server).then_some(Place::AboveEntry))
+        match known {
+            Some((.., position)) => Some(*position),
+            None if domain == self.address || domain == self.server => Some(Place::AboveEntry),
+            None => None,
+        }
     }
 
     /// Whether a `Received` tells of a hop from outside. A sender's greeting can add an address to
@@ -109,6 +112,41 @@ impl Provider {
             .any(|end| host.ends_with(end));
         host.contains('.') && !is_inner && self.place(host).is_none()
     }
+
+    /// Joins those of `results` that this provider wrote. Each comes with its index among the
+    /// fields.
+    fn own_results(&self, fields: &Fields<'_>, results: &[(usize, String)]) -> String {
+        let top = results.first().map_or(0, |(index, _)| *index);
+        let entry = fields
+            .raw("received")
+            .find(|(_, hop)| self.is_entry(&hop.to_ascii_lowercase()));
+        // The next hop may be the one from outside, even if it shows an inner address.
+        let next_hop = fields
+            .raw("received")
+            .map(|(index, _)| index)
+            .find(|index| *index > top);
+
+        let mut own = Vec::new();
+        for (index, text) in results {
+            let name = text
+                .split([';', ' '])
+                .find(|word| !word.is_empty())
+                .unwrap_or_default();
+            let Some(usual) = self.place(name) else {
+                break;
+            };
+            let is_own = match entry {
+                Some(_) if next_hop.is_some_and(|hop| hop < *index) => false,
+                Some((entry, _)) => *index < entry || (*index == top && usual == Place::Topmost),
+                None => *index == top,
+            };
+            if !is_own {
+                break;
+            }
+            own.push(text.as_str());
+        }
+        own.join(";")
+    }
 }
 
 fn is_public(address: IpAddr) -> bool {
@@ -132,46 +170,23 @@ pub(super) struct Results {
 
 impl Results {
     pub(super) fn of(fields: &Fields<'_>, provider: Option<&Provider>) -> Self {
-        let mut all = fields
+        let results: Vec<_> = fields
             .raw("authentication-results")
-            .map(|(place, value)| (place, bare(&value)))
-            .peekable();
-        let (top, topmost) = all.peek().cloned().unwrap_or_default();
+            .map(|(index, value)| (index, bare(&value)))
+            .collect();
+        let topmost = results
+            .first()
+            .map(|(_, text)| text.clone())
+            .unwrap_or_default();
+
+        // With two authors, the provider may have checked the other one.
+        let has_one_author = fields.only("from").is_some();
         let own = match provider {
-            // With two authors, the provider may have checked the other one.
-            _ if fields.only("from").is_none() || provider.is_some() && !fields.is_complete => {
-                String::new()
+            None if has_one_author => topmost.clone(),
+            Some(provider) if has_one_author && fields.is_complete => {
+                provider.own_results(fields, &results)
             }
-            None => topmost.clone(),
-            Some(provider) => {
-                let entry = fields
-                    .raw("received")
-                    .find(|(_, hop)| provider.is_entry(&hop.to_ascii_lowercase()));
-
-                // The next hop may be the one from outside, even if it shows an inner address.
-                let next_hop = fields
-                    .raw("received")
-                    .map(|(place, _)| place)
-                    .find(|place| *place > top);
-                let is_own = |(place, results): &(usize, String)| {
-                    let name = results
-                        .split([';', ' '])
-                        .find(|word| !word.is_empty())
-                        .unwrap_or_default();
-                    provider.place(name).is_some_and(|usual| match entry {
-                        Some(_) if next_hop.is_some_and(|hop| hop < *place) => false,
-                        Some((entry, _)) => {
-                            *place < entry || *place == top && usual == Place::Topmost
-                        }
-                        None => *place == top,
-                    })
-                };
-
-                all.take_while(is_own)
-                    .map(|(_, results)| results)
-                    .collect::<Vec<_>>()
-                    .join(";")
-            }
+            _ => String::new(),
         };
         Self { own, topmost }
     }
@@ -206,11 +221,11 @@ impl Results {
             .any(|result| {
                 // Anybody can add a signature that fails, so each one that the result may mean must
                 // cover the offer.
-                let mut meant = signatures
+                let mut candidates = signatures
                     .iter()
                     .filter(|tags| may_mean(result, tags, domain))
                     .peekable();
-                meant.peek().is_some() && meant.all(|tags| covers_offer(tags))
+                candidates.peek().is_some() && candidates.all(|tags| covers_offer(tags))
             });
         let links = links.replace(' ', "");
         let link = links
@@ -232,8 +247,8 @@ fn bare(results: &str) -> String {
     let mut depth = 0_u32;
     let mut is_quoted = false;
     let mut is_escaped = false;
-    let mut bare = results.to_ascii_lowercase();
-    bare.retain(|letter| {
+    let mut stripped = results.to_ascii_lowercase();
+    stripped.retain(|letter| {
         match letter {
             _ if is_escaped => is_escaped = false,
             '\\' => is_escaped = true,
@@ -244,9 +259,10 @@ fn bare(results: &str) -> String {
         }
         false
     });
-    bare
+    stripped
 }
 
+/// Whether a check passed for `domain`. Returns `None` if none passed and one failed.
 fn verdict(results: &str, domain: &str) -> Option<bool> {
     let mut has_failed = false;
     for result in results.split(';') {
@@ -268,6 +284,7 @@ fn property<'r>(result: &'r str, name: &str) -> Option<&'r str> {
         .find_map(|word| word.strip_prefix(name))
 }
 
+/// Whether the result's property `name` is at `domain`, or `None` if it has no such property.
 fn is_aligned(result: &str, name: &str, domain: &str) -> Option<bool> {
     Some(registered_domain(property(result, name)?.rsplit('@').next()?) == Some(domain))
 }
@@ -290,13 +307,13 @@ fn may_mean(result: &str, tags: &str, domain: &str) -> bool {
     registered_domain(tag(tags, "d=")) == Some(domain)
         && [("header.s=", "s="), ("header.b=", "b=")]
             .iter()
-            .all(|(said, name)| {
-                tag(tags, name).starts_with(property(result, said).unwrap_or_default())
+            .all(|(property_name, name)| {
+                tag(tags, name).starts_with(property(result, property_name).unwrap_or_default())
             })
 }
 
 fn covers_offer(tags: &str) -> bool {
     ["list-unsubscribe", "list-unsubscribe-post"]
         .iter()
-        .all(|name| tag(tags, "h=").split(':').any(|it| it == *name))
+        .all(|name| tag(tags, "h=").split(':').any(|header| header == *name))
 }

@@ -27,6 +27,7 @@ const SEPA_WORDS: [&str; 12] = [
     "IBAN+", "BIC+",
 ];
 
+/// Adds what the lines of a `:86:` say to a payment. `is_out` says whether it is money out.
 pub(super) fn describe(lines: &[&str], is_out: bool, entry: &mut Entry) {
     let whole = lines.concat();
     let whole = whole.trim();
@@ -82,37 +83,27 @@ fn numbered(parts: &str, mark: char, entry: &mut Entry) {
 
     // A part ends after 27 letters, even in the middle of a word.
     let purpose = joined(&["2", "6"], "");
-    let behind = |word: &str| {
-        let (_, rest) = purpose.split_once(word)?;
-        Some(
-            &rest[..SEPA_WORDS
-                .iter()
-                .filter_map(|next| rest.find(next))
-                .min()
-                .unwrap_or(rest.len())],
-        )
+    let after_keyword = |keyword: &str| {
+        let (_, rest) = purpose.split_once(keyword)?;
+        let next_keyword = SEPA_WORDS.iter().filter_map(|next| rest.find(next)).min();
+        Some(&rest[..next_keyword.unwrap_or(rest.len())])
     };
 
     let accounts = [
         joined(&["38"], ""),
         joined(&["31"], ""),
-        behind("IBAN+").unwrap_or_default().to_owned(),
+        after_keyword("IBAN+").unwrap_or_default().to_owned(),
     ];
+    let account = accounts.iter().find(|account| !account.trim().is_empty());
     entry
         .text("booking_text", &joined(&["00"], ""))
         .text("description", &joined(&["2", "6"], " "))
         .text("counterparty_bank", &joined(&["30"], ""))
-        .text(
-            "counterparty_account",
-            accounts
-                .iter()
-                .find(|one| !one.trim().is_empty())
-                .map_or("", String::as_str),
-        )
+        .text("counterparty_account", account.map_or("", String::as_str))
         .text("counterparty", &joined(&["32", "33"], ""))
-        .text("end_to_end_id", behind("EREF+").unwrap_or_default())
-        .text("mandate", behind("MREF+").unwrap_or_default())
-        .text("creditor_id", behind("CRED+").unwrap_or_default());
+        .text("end_to_end_id", after_keyword("EREF+").unwrap_or_default())
+        .text("mandate", after_keyword("MREF+").unwrap_or_default())
+        .text("creditor_id", after_keyword("CRED+").unwrap_or_default());
 }
 
 /// The known word with which a text begins, as in `/NAME/…`.
@@ -128,22 +119,23 @@ fn word_at(text: &str) -> Option<&'static str> {
 /// comes first.
 fn between_slashes(text: &str) -> Vec<(&'static str, &str)> {
     let mut parts = Vec::new();
-    let mut word = "";
+    let mut keyword = "";
     let mut start = 0;
-    for (at, _) in text.match_indices('/') {
-        if let Some(next) = word_at(&text[at..])
-            && at >= start
+    for (offset, _) in text.match_indices('/') {
+        if let Some(next) = word_at(&text[offset..])
+            && offset >= start
         {
-            parts.push((word, &text[start..at]));
-            word = next;
-            start = at + next.len() + 2;
+            parts.push((keyword, &text[start..offset]));
+            keyword = next;
+            start = offset + next.len() + 2;
         }
     }
 
-    parts.push((word, &text[start..]));
+    parts.push((keyword, &text[start..]));
     parts
 }
 
+/// Adds the parts of a text such as `/NAME/Molenaar/REMI/Nieuwe band` to a payment.
 fn slashed(text: &str, is_out: bool, entry: &mut Entry) {
     let mut party = "";
     let mut own_side = if is_out { "ORDP" } else { "BENM" };
@@ -173,23 +165,18 @@ fn slashed(text: &str, is_out: bool, entry: &mut Entry) {
                 let last = parts.pop().unwrap_or_default();
                 let last = last.strip_suffix('/').unwrap_or(last);
                 parts.extend(last.rsplit_once('/').map_or([last, ""], <[&str; 2]>::from));
-                fields
-                    .into_iter()
-                    .zip(parts)
-                    .fold(&mut *entry, |entry, (field, part)| entry.text(field, part))
+                for (field, part) in fields.into_iter().zip(parts) {
+                    entry.text(field, part);
+                }
+                continue;
             }
             "NAME" if is_other_side => entry.text("counterparty", plain),
             "IBAN" | "BBAN" if is_other_side => entry.text("counterparty_account", plain),
             "BIC" if is_other_side => entry.text("counterparty_bank", plain),
             "REMI" => {
                 let forms = ["USTD//", "STRD/CUR/", "STRD/ISO/"];
-                entry.text(
-                    "description",
-                    forms
-                        .iter()
-                        .find_map(|form| plain.strip_prefix(form))
-                        .unwrap_or(plain),
-                )
+                let stripped = forms.iter().find_map(|form| plain.strip_prefix(form));
+                entry.text("description", stripped.unwrap_or(plain))
             }
             "TRTP" | "" => entry.text("booking_text", plain),
             "MARF" => entry.text("mandate", plain),

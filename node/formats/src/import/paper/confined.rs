@@ -32,10 +32,8 @@ pub fn read(bytes: &[u8], name: &str) -> Result<Option<Paper>, Stopped> {
         return Ok(None);
     }
 
-    let last = match PAPER
-        .run(&(), Cursor::new(bytes), Some(bytes.len() as u64))
-        .and_then(receive)
-    {
+    let stream = PAPER.run(&(), Cursor::new(bytes), Some(bytes.len() as u64));
+    let last = match stream.and_then(receive) {
         Err(Stopped::NotStarted) => return Err(Stopped::NotStarted),
         last => last.unwrap_or_default(),
     };

@@ -40,26 +40,28 @@ const LEGAL_FORMS: [&str; 28] = [
     "Srl", "SRL",
 ];
 
+/// Guesses what the rows of a paper say. One that is not a bill has only its text.
 pub(super) fn reading(rows: &[Row]) -> Reading {
     let sheet = Sheet::of(rows);
     let text = rows::text(rows);
     // A reminder is often a letter, with its amount in a sentence.
     let is_reminder = sheet.subtype() == Some(Subtype::Reminder);
-    let total = sheet
-        .total()
-        .or_else(|| is_reminder.then(|| mail::billed(&text)).flatten());
-    match (
-        sheet.category().or(is_reminder.then_some(Category::Bill)),
-        total,
-    ) {
-        (Some(category), Some(total)) => Reading {
-            author: sheet.author(),
-            ..sheet.reading(category, total, text)
-        },
-        _ => Reading {
+    let mut total = sheet.total();
+    let mut category = sheet.category();
+    if is_reminder {
+        total = total.or_else(|| mail::billed(&text));
+        category = category.or(Some(Category::Bill));
+    }
+
+    let (Some(category), Some(total)) = (category, total) else {
+        return Reading {
             text,
             ..Reading::default()
-        },
+        };
+    };
+    Reading {
+        author: sheet.author(),
+        ..sheet.reading(category, total, text)
     }
 }
 
@@ -69,12 +71,13 @@ struct Sheet<'r> {
     labels: Vec<Label<'r>>,
 }
 
+/// Words such as "Total" or "Due date", which say what a nearby value is.
 struct Label<'r> {
     role: Role,
     row: usize,
     column: usize,
     cell: &'r Cell,
-    /// Its place in the text of the cell.
+    /// Its bytes in the text of the cell.
     place: Range<usize>,
 }
 
@@ -102,49 +105,62 @@ impl<'r> Sheet<'r> {
         let mut labels = Vec::new();
         for (row, cells) in rows.iter().enumerate() {
             for (column, cell) in cells.iter().enumerate() {
-                let found = labels::find(&cell.text).into_iter();
-                labels.extend(found.map(|(role, place)| Label {
-                    role,
-                    row,
-                    column,
-                    cell,
-                    place,
-                }));
+                for (role, place) in labels::find(&cell.text) {
+                    labels.push(Label {
+                        role,
+                        row,
+                        column,
+                        cell,
+                        place,
+                    });
+                }
             }
         }
         Self { rows, labels }
     }
 
+    /// Gathers the other values of a bill whose category and total are known.
     fn reading(&self, category: Category, total: Money, text: String) -> Reading {
         let is_credit = category == Category::CreditNote || total.amount.is_negative();
         let currency = values::currency_code(total.currency, &text);
         let is_month_first = self.is_month_first().unwrap_or(currency == Some("USD"));
         let date = self.date(is_month_first);
         let subtype = if is_credit { None } else { self.subtype() };
+
         let mut references = self.references();
         let reference = references.next();
-        let names_another = is_credit || subtype == Some(Subtype::Correction);
+        let refers_to = if is_credit || subtype == Some(Subtype::Correction) {
+            references.find(|other| Some(other) != reference.as_ref())
+        } else {
+            None
+        };
+
+        let category = if is_credit {
+            Category::CreditNote
+        } else {
+            Category::Bill
+        };
+        let amount = if is_credit {
+            as_negative(total.amount)
+        } else {
+            total.amount
+        };
+        let payable = self
+            .left()
+            .filter(|rest| *rest != total.amount && (!is_credit || *rest == Decimal::new(0, 0)));
+        let due = self
+            .days(Role::Due, is_month_first)
+            .find(|due| Some(*due) >= date);
+
         let mut reading = Reading {
-            category: if is_credit {
-                Category::CreditNote
-            } else {
-                Category::Bill
-            },
+            category,
             subtype,
-            refers_to: references.find(|other| names_another && Some(other) != reference.as_ref()),
+            refers_to,
             reference,
             date,
-            due: self
-                .days(Role::Due, is_month_first)
-                .find(|due| Some(*due) >= date),
-            amount: Some(if is_credit && !total.amount.is_negative() {
-                total.amount.negated()
-            } else {
-                total.amount
-            }),
-            payable: self.left().filter(|left| {
-                *left != total.amount && (!is_credit || *left == Decimal::new(0, 0))
-            }),
+            due,
+            amount: Some(amount),
+            payable,
             currency: currency.map(str::to_owned),
             iban: iban::list(text.lines().flat_map(iban::find)),
             direct_debit: self.labelled(Role::Collected).next().is_some(),
@@ -153,59 +169,52 @@ impl<'r> Sheet<'r> {
         };
 
         for label in self.labelled(Role::Discount).take(super::DISCOUNTS_MAX) {
-            add_discount(
-                &mut reading,
-                &rows::text(&self.rows[label.row..=label.row]),
-                is_month_first,
-            );
+            let line = rows::text(&self.rows[label.row..=label.row]);
+            add_discount(&mut reading, &line, is_month_first);
         }
         reading
     }
 
     /// What the paper says is left to pay. It is negative if the company owes money.
     fn left(&self) -> Option<Decimal> {
-        let is_paid = self.labelled(Role::Paid).next().is_some();
-        let refund = self.largest(&[Role::Refund]).map(|refund| refund.amount);
-        let refund = refund.map(|refund| {
-            if refund.is_negative() {
-                refund
-            } else {
-                refund.negated()
-            }
-        });
-        let stated = || {
-            [Role::Left, Role::Payable]
-                .into_iter()
-                .find_map(|role| self.largest(&[role]))
-        };
-        is_paid
-            .then_some(Decimal::new(0, 0))
-            .or_else(|| Some(stated()?.amount))
-            .or(refund)
+        if self.labelled(Role::Paid).next().is_some() {
+            return Some(Decimal::new(0, 0));
+        }
+
+        let stated = self
+            .largest(&[Role::Left])
+            .or_else(|| self.largest(&[Role::Payable]));
+        match stated {
+            Some(stated) => Some(stated.amount),
+            None => Some(as_negative(self.largest(&[Role::Refund])?.amount)),
+        }
     }
 
     fn subtype(&self) -> Option<Subtype> {
         self.head().find_map(|label| match label.role {
             Role::Correction => Some(Subtype::Correction),
-            Role::Reminder => {
-                let text = &label.cell.text;
-                let words = label.words();
-                let is_vague =
-                    VAGUE_REMINDERS.contains(&text[label.place.clone()].to_lowercase().as_str());
-                let has_number = || {
-                    let beside = self
-                        .head()
-                        .filter(|other| std::ptr::eq(other.cell, label.cell));
-                    beside
-                        .filter(|other| matches!(other.role, Role::Bill | Role::Reference))
-                        .any(|other| reference(&text[other.place.end..]).is_some())
-                };
-
-                (words <= HEADING_WORDS_MAX && (!is_vague || words <= 2 || has_number()))
-                    .then_some(Subtype::Reminder)
-            }
+            Role::Reminder if self.is_reminder_heading(label) => Some(Subtype::Reminder),
             _ => None,
         })
+    }
+
+    /// Whether a word for a reminder is the paper's heading. A vague one must stand nearly alone,
+    /// or with the number of a bill.
+    fn is_reminder_heading(&self, label: &Label<'r>) -> bool {
+        let text = &label.cell.text;
+        let word_count = label.words();
+        if word_count > HEADING_WORDS_MAX {
+            return false;
+        }
+
+        let is_vague = VAGUE_REMINDERS.contains(&text[label.place.clone()].to_lowercase().as_str());
+        if !is_vague || word_count <= 2 {
+            return true;
+        }
+        self.head()
+            .filter(|other| std::ptr::eq(other.cell, label.cell))
+            .filter(|other| matches!(other.role, Role::Bill | Role::Reference))
+            .any(|other| reference(&text[other.place.end..]).is_some())
     }
 
     /// What the largest heading says. Without one, the label of an invoice's number or date will
@@ -221,10 +230,8 @@ impl<'r> Sheet<'r> {
             }
         });
         // Sizes within a point of each other are the same. Of equal ones, the first is taken.
-        match headings
-            .min_by_key(|label| Reverse(label.cell.size.round() as i64))?
-            .role
-        {
+        let largest = headings.min_by_key(|label| Reverse(label.cell.size.round() as i64))?;
+        match largest.role {
             Role::NoBill => None,
             Role::CreditNote => Some(Category::CreditNote),
             _ => Some(Category::Bill),
@@ -242,26 +249,27 @@ impl<'r> Sheet<'r> {
         let amounts = roles
             .iter()
             .flat_map(|role| self.labelled(*role))
-            .flat_map(|label| {
-                let behind = values::amounts(&self.behind(label).collect::<Vec<_>>().join("\t"));
-                // An amount below counts only if it stands alone in its cell, with at most a
-                // currency.
-                let is_bare =
-                    |cell: &&str| cell.chars().filter(|letter| letter.is_alphabetic()).count() <= 3;
-                let below = || {
-                    self.below(label)
-                        .filter(is_bare)
-                        .map(values::amounts)
-                        .unwrap_or_default()
-                };
-                if behind.is_empty() { below() } else { behind }
-            });
+            .flat_map(|label| self.amounts_for(label));
         amounts.max_by_key(|money| {
-            (
-                money.amount.millionths().map(i128::unsigned_abs),
-                money.currency.is_some(),
-            )
+            let magnitude = money.amount.millionths().map(i128::unsigned_abs);
+            (magnitude, money.currency.is_some())
         })
+    }
+
+    /// The amounts after a label, or else those below it.
+    fn amounts_for(&self, label: &Label<'r>) -> Vec<Money> {
+        let after = values::amounts(&self.behind(label).collect::<Vec<_>>().join("\t"));
+        if !after.is_empty() {
+            return after;
+        }
+
+        // An amount below counts only if it stands alone in its cell, with at most a currency.
+        let count_letters =
+            |cell: &str| cell.chars().filter(|letter| letter.is_alphabetic()).count();
+        match self.below(label) {
+            Some(cell) if count_letters(cell) <= 3 => values::amounts(cell),
+            _ => Vec::new(),
+        }
     }
 
     /// The order of day and month, if a day of the paper can be read in only one.
@@ -281,19 +289,19 @@ impl<'r> Sheet<'r> {
         let labelled = [Role::Issued, Role::Date]
             .into_iter()
             .flat_map(|role| self.days(role, is_month_first));
-        let headings = self.head().filter(|it| {
+        let headings = self.head().filter(|label| {
             matches!(
-                it.role,
+                label.role,
                 Role::Bill | Role::CreditNote | Role::Correction | Role::Reference
             )
         });
         let beside = headings
             .flat_map(|label| self.behind(label))
             .filter_map(|text| first_day(text, is_month_first));
-        let others: Vec<_> = self
+        let rows_with_other_days: Vec<_> = self
             .labelled(Role::Due)
             .chain(self.labelled(Role::OtherDay))
-            .map(|it| it.row)
+            .map(|label| label.row)
             .collect();
 
         let rows = self
@@ -301,11 +309,11 @@ impl<'r> Sheet<'r> {
             .iter()
             .enumerate()
             .take(HEAD_ROWS)
-            .filter(|(row, _)| !others.contains(row));
-        let bare = rows
+            .filter(|(row, _)| !rows_with_other_days.contains(row));
+        let unlabelled = rows
             .flat_map(|(_, row)| row)
             .filter_map(|cell| first_day(&cell.text, is_month_first));
-        labelled.chain(beside).chain(bare).next()
+        labelled.chain(beside).chain(unlabelled).next()
     }
 
     fn days(&self, role: Role, is_month_first: bool) -> impl Iterator<Item = Date> {
@@ -328,19 +336,22 @@ impl<'r> Sheet<'r> {
         headings
             .chain(others)
             .filter(|label| label.role == Role::Reference || label.row < HEAD_ROWS)
-            .filter_map(|label| {
-                // Below a heading stands an address more often than a number.
-                let is_alone =
-                    |text: &&str| label.role == Role::Reference || !text.trim().contains(' ');
-                let marked = label.cell.text[label.place.end..]
-                    .split_once(['°', '#'])
-                    .map(|(_, rest)| rest);
-                self.behind(label)
-                    .take(2)
-                    .chain(marked)
-                    .chain(self.below(label).filter(is_alone))
-                    .find_map(reference)
-            })
+            .filter_map(|label| self.reference_for(label))
+    }
+
+    /// The number that stands after a label or below it.
+    fn reference_for(&self, label: &Label<'r>) -> Option<String> {
+        let rest_of_cell = &label.cell.text[label.place.end..];
+        let after_number_sign = rest_of_cell.split_once(['°', '#']).map(|(_, rest)| rest);
+        // Below a heading stands an address more often than a number.
+        let below = self
+            .below(label)
+            .filter(|text| label.role == Role::Reference || !text.trim().contains(' '));
+        self.behind(label)
+            .take(2)
+            .chain(after_number_sign)
+            .chain(below)
+            .find_map(reference)
     }
 
     /// The first name of a company that is not marked as the customer's, or else the words with
@@ -350,7 +361,7 @@ impl<'r> Sheet<'r> {
             .labelled(Role::Buyer)
             .flat_map(|label| self.near(label));
         let buyers: Vec<String> = buyers.filter_map(company).collect();
-        let mut named = self
+        let mut companies = self
             .rows
             .iter()
             .flatten()
@@ -368,7 +379,7 @@ impl<'r> Sheet<'r> {
                     && labels::find(first).is_empty()
             });
 
-        named
+        companies
             .find(|name| !buyers.contains(name))
             .or(first.map(str::to_owned))
     }
@@ -389,13 +400,14 @@ impl<'r> Sheet<'r> {
     /// The rest of a label's cell, and the cells of its row up to one that begins with another
     /// label.
     fn behind(&self, label: &Label<'r>) -> impl Iterator<Item = &'r str> {
-        let later = &self.labels[self
+        let position = (label.row, label.column);
+        let first_later = self
             .labels
-            .partition_point(|it| (it.row, it.column) <= (label.row, label.column))..];
-        let next = later
+            .partition_point(|other| (other.row, other.column) <= position);
+        let next = self.labels[first_later..]
             .iter()
-            .take_while(|it| it.row == label.row)
-            .find(|it| it.place.start == 0);
+            .take_while(|other| other.row == label.row)
+            .find(|other| other.place.start == 0);
         let row = &self.rows[label.row];
         let cells = &row[label.column + 1..next.map_or(row.len(), |next| next.column)];
         [&label.cell.text[label.place.end..]]
@@ -411,26 +423,38 @@ impl<'r> Sheet<'r> {
     }
 }
 
+fn as_negative(amount: Decimal) -> Decimal {
+    if amount.is_negative() {
+        amount
+    } else {
+        amount.negated()
+    }
+}
+
 /// Adds the discount of a line such as "2 % Skonto within 10 days". Without a day, it lasts until
 /// the bill is due.
 fn add_discount(reading: &mut Reading, line: &str, is_month_first: bool) -> Option<()> {
-    let percent = line
-        .split_once('%')?
-        .0
+    let (before_percent, _) = line.split_once('%')?;
+    let percent = before_percent
         .trim_end()
         .rsplit([' ', '(', ':', '\t'])
         .next()
         .and_then(plain_number)?;
-    let words = labels::words(line);
-    let is_days = |word: &str| {
+
+    let words: Vec<_> = labels::words(line)
+        .into_iter()
+        .map(|(word, _)| word)
+        .collect();
+    let means_days = |word: &str| {
         ["day", "jour", "tag", "dag", "dia", "giorn"]
             .iter()
-            .any(|it| word.starts_with(it))
+            .any(|stem| word.starts_with(stem))
     };
     let days = words
         .windows(2)
-        .find(|pair| is_days(&pair[1].0))
-        .and_then(|pair| reading.days_later(&pair[0].0));
+        .find(|pair| means_days(&pair[1]))
+        .and_then(|pair| reading.days_later(&pair[0]));
+
     let until = first_day(line, is_month_first).or(days).or(reading.due)?;
     let base = reading.payable.or(reading.amount)?;
     if percent.millionths() > Some(DISCOUNT_MAX_PERCENT * 1_000_000) {
@@ -458,7 +482,7 @@ fn reference(text: &str) -> Option<String> {
     let words = text
         .split([' ', ':', '#', '°'])
         .filter(|word| !word.starts_with('('));
-    let mut words = words.map(|word| word.trim_matches(|it: char| !it.is_alphanumeric()));
+    let mut words = words.map(|word| word.trim_matches(|letter: char| !letter.is_alphanumeric()));
     let word = words.find(|word| !["", "n", "no", "nr"].contains(&word.to_lowercase().as_str()))?;
     let is_day = values::days(text)
         .first()
@@ -472,30 +496,30 @@ fn reference(text: &str) -> Option<String> {
     let groups = words.take_while(|group| {
         word.len() <= 3 && is_digits(word) && group.len() == 3 && is_digits(group)
     });
-    is_number.then(|| {
-        [word]
-            .into_iter()
-            .chain(groups)
-            .collect::<Vec<_>>()
-            .join(" ")
-    })
+    if !is_number {
+        return None;
+    }
+    let parts: Vec<_> = std::iter::once(word).chain(groups).collect();
+    Some(parts.join(" "))
 }
 
 /// The name before a legal form, if a part of the text begins with it.
 fn company(text: &str) -> Option<String> {
     text.split(['|', '·', '•', ':'])
         .flat_map(|part| part.split(" - "))
-        .find_map(|part| {
-            let words: Vec<&str> = part.split_whitespace().take(NAME_WORDS_MAX).collect();
-            let is_form =
-                |word: &&str| LEGAL_FORMS.contains(&word.replace(['.', ','], "").as_str());
-            let last = words.iter().rposition(is_form).filter(|last| *last > 0)?;
-            let is_name = words[..last]
-                .iter()
-                .filter(|word| word.starts_with(char::is_lowercase))
-                .count()
-                <= 1;
-            (is_name && words[0].contains(char::is_alphabetic))
-                .then(|| words[..=last].join(" ").trim_end_matches(',').to_owned())
-        })
+        .find_map(leading_company_name)
+}
+
+fn leading_company_name(text: &str) -> Option<String> {
+    let words: Vec<&str> = text.split_whitespace().take(NAME_WORDS_MAX).collect();
+    let is_legal_form = |word: &&str| LEGAL_FORMS.contains(&word.replace(['.', ','], "").as_str());
+    let last = words.iter().rposition(is_legal_form)?;
+
+    let lowercase_words = words[..last]
+        .iter()
+        .filter(|word| word.starts_with(char::is_lowercase));
+    if last == 0 || lowercase_words.count() > 1 || !words[0].contains(char::is_alphabetic) {
+        return None;
+    }
+    Some(words[..=last].join(" ").trim_end_matches(',').to_owned())
 }

@@ -7,9 +7,9 @@ use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 /// The lengths of Norway's, which is the shortest, and of the longest that the standard allows.
 const LENGTHS: RangeInclusive<usize> = 15..=34;
 /// The countries of SEPA, each with the length of its IBANs.
-const COUNTRIES: &str = "AD24 AL28 AT20 BE16 BG22 CH21 CY28 CZ24 DE22 DK18 EE20 ES24 FI18 FR27 GB22 GI23 GR27 HR21 \
-    HU28 IE22 IS26 IT27 LI21 LT20 LU20 LV21 MC27 MD24 ME22 MK19 MT31 NL18 NO15 PL28 PT25 RO24 RS22 SE24 SI19 SK24 \
-    SM27 VA22";
+const COUNTRIES: &str = "AD24 AL28 AT20 BE16 BG22 CH21 CY28 CZ24 DE22 DK18 EE20 ES24 FI18 FR27 \
+    GB22 GI23 GR27 HR21 HU28 IE22 IS26 IT27 LI21 LT20 LU20 LV21 MC27 MD24 ME22 MK19 MT31 NL18 \
+    NO15 PL28 PT25 RO24 RS22 SE24 SI19 SK24 SM27 VA22";
 /// The most accounts that are kept of one bill.
 const LISTED_MAX: usize = 16;
 
@@ -39,10 +39,10 @@ fn modulo_97(mut letters: impl Iterator<Item = char>) -> Option<u32> {
 /// behind the real one.
 pub(super) fn list(texts: impl Iterator<Item = impl AsRef<str>>) -> Option<String> {
     let mut seen = HashSet::new();
-    let all = texts
+    let ibans = texts
         .filter_map(|text| parse(text.as_ref()))
         .filter(|iban| seen.insert(iban.clone()));
-    Some(all.take(LISTED_MAX).collect::<Vec<_>>().join(", ")).filter(|list| !list.is_empty())
+    Some(ibans.take(LISTED_MAX).collect::<Vec<_>>().join(", ")).filter(|list| !list.is_empty())
 }
 
 /// The accounts in a text whose writer may want to hide one, each once and as an IBAN.
@@ -98,22 +98,22 @@ fn in_shown_order(text: &str) -> String {
 fn find_in_reading(text: &str) -> Vec<String> {
     let text: String = text.nfkc().collect();
     let capitals = text.to_ascii_uppercase();
-    let groups = Vec::from_iter(
-        capitals
-            .split(|letter: char| !letter.is_ascii_alphanumeric())
-            .filter(|it| !it.is_empty()),
-    );
+    let groups: Vec<_> = capitals
+        .split(|letter: char| !letter.is_ascii_alphanumeric())
+        .filter(|group| !group.is_empty())
+        .collect();
+
     // "At", "be" and "no" are words too, so a country's code counts only before its two check
     // digits.
-    let is_country = |at: usize| {
-        length_in(groups[at]).is_some()
+    let is_country = |index: usize| {
+        length_in(groups[index]).is_some()
             && groups
-                .get(at + 1)
+                .get(index + 1)
                 .is_some_and(|next| next.len() == 2 && has_digit(next))
     };
     let without_words: String = (0..groups.len())
-        .filter(|at| has_digit(groups[*at]) || is_country(*at))
-        .map(|at| groups[at])
+        .filter(|index| has_digit(groups[*index]) || is_country(*index))
+        .map(|index| groups[index])
         .collect();
 
     let mut found = find_packed(&groups.concat());
@@ -125,11 +125,9 @@ fn find_in_reading(text: &str) -> Vec<String> {
     );
     found.extend(parse(&text));
     for rib in ribs_in(&groups) {
-        if !found.iter().any(|iban| iban.contains(&rib)) {
-            found.extend(
-                modulo_97(rib.chars().chain("FR00".chars()))
-                    .map(|rest| format!("FR{:02}{rib}", 98 - rest)),
-            );
+        let is_known = found.iter().any(|iban| iban.contains(&rib));
+        if !is_known && let Some(remainder) = modulo_97(rib.chars().chain("FR00".chars())) {
+            found.push(format!("FR{:02}{rib}", 98 - remainder));
         }
     }
     found
@@ -165,7 +163,12 @@ fn ribs_in(groups: &[&str]) -> Vec<String> {
         }
         candidates.push(joined);
     }
-    let numbers = Vec::from_iter(groups.iter().copied().filter(|group| has_digit(group)));
+
+    let numbers: Vec<_> = groups
+        .iter()
+        .copied()
+        .filter(|group| has_digit(group))
+        .collect();
     let parted = numbers
         .windows(PARTS.len())
         .filter(|parts| parts.iter().map(|part| part.len()).eq(PARTS));
@@ -216,30 +219,35 @@ fn length_in(country: &str) -> Option<usize> {
 pub(super) fn find(line: &str) -> Vec<String> {
     let groups: Vec<&str> = line
         .split(|letter: char| !letter.is_alphanumeric())
-        .filter(|it| !it.is_empty())
+        .filter(|group| !group.is_empty())
         .collect();
-    let beginning_at = |first: usize| {
-        let country = groups[first]
-            .get(..2)
-            .unwrap_or_default()
-            .to_ascii_uppercase();
-        let length = length_in(&country);
+    (0..groups.len())
+        .filter_map(|first| leading_iban(&groups[first..]))
+        .collect()
+}
 
-        // Words pass the check once in 97 times, so small letters count only where the shape rules
-        // most of them out.
-        let is_any_case = length.is_some() && groups[first].len() >= 4;
-        let parts = groups[first..]
-            .iter()
-            .take_while(|group| is_any_case || !group.contains(char::is_lowercase));
-        let mut joined = String::new();
+/// The IBAN with which these groups begin. There must be at least one group.
+fn leading_iban(groups: &[&str]) -> Option<String> {
+    let country = groups[0].get(..2).unwrap_or_default().to_ascii_uppercase();
+    let length = length_in(&country);
+    // Words pass the check once in 97 times, so small letters count only where the shape rules
+    // most of them out.
+    let allows_lowercase = length.is_some() && groups[0].len() >= 4;
 
-        // A SEPA creditor's identifier looks alike, and has ZZZ behind its check digits.
-        parts.take(*LENGTHS.end()).find_map(|group| {
-            joined.push_str(group);
-            parse(&joined).filter(|iban| {
-                &iban[4..7] != "ZZZ" && length.is_none_or(|length| iban.len() == length)
-            })
-        })
-    };
-    (0..groups.len()).filter_map(beginning_at).collect()
+    let mut joined = String::new();
+    for group in groups.iter().take(*LENGTHS.end()) {
+        if !allows_lowercase && group.contains(char::is_lowercase) {
+            break;
+        }
+
+        joined.push_str(group);
+        // A SEPA creditor's identifier looks alike, and has ZZZ after its check digits.
+        if let Some(iban) = parse(&joined)
+            && &iban[4..7] != "ZZZ"
+            && length.is_none_or(|length| iban.len() == length)
+        {
+            return Some(iban);
+        }
+    }
+    None
 }

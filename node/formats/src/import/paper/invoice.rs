@@ -101,42 +101,37 @@ pub(super) fn read(bytes: &[u8]) -> Option<(Format, Reading)> {
         reading.refers_to = None;
     }
 
-    let cells = |line: Tree<'_>| {
-        LINE_CELLS.map(|names| {
-            line.all(names)
-                .first()
-                .map_or("", |it| it.own_text())
-                .to_owned()
-        })
-    };
-    let lines = Vec::from_iter(root.all(&LINES).into_iter().map(cells));
-    let items: HashSet<&str> = lines.iter().map(|[name, ..]| name.as_str()).collect();
-    let words = root
-        .leaves()
-        .filter(|leaf| WORDED.contains(&leaf.name.as_str()))
-        .map(|leaf| leaf.text.trim());
-    let words = words
-        .filter(|words| !items.contains(words))
-        .map(str::to_owned);
+    reading.text = searchable_text(root);
+    reading.is_exact = true;
+    Some((format, reading))
+}
 
-    for line in lines
-        .iter()
-        .map(|cells| cells.join("\t"))
-        .chain(words)
-        .dedup()
-    {
-        if reading.text.len() < PAPER_TEXT_MAX_BYTES {
-            reading.text.extend([line.as_str(), "\n"]);
-        }
+/// The lines of an invoice with tabs between their cells, and then its other names and notes.
+fn searchable_text(root: Tree<'_>) -> String {
+    let mut lines = Vec::new();
+    let mut item_names = HashSet::new();
+    for line in root.all(&LINES) {
+        let cells =
+            LINE_CELLS.map(|names| line.all(names).first().map_or("", |cell| cell.own_text()));
+        let [name, ..] = cells;
+        item_names.insert(name);
+        lines.push(cells.join("\t"));
     }
 
-    Some((
-        format,
-        Reading {
-            is_exact: true,
-            ..reading
-        },
-    ))
+    let other_texts = root
+        .leaves()
+        .filter(|leaf| WORDED.contains(&leaf.name.as_str()))
+        .map(|leaf| leaf.text.trim())
+        .filter(|text| !item_names.contains(text))
+        .map(str::to_owned);
+
+    let mut text = String::new();
+    for line in lines.into_iter().chain(other_texts).dedup() {
+        if text.len() < PAPER_TEXT_MAX_BYTES {
+            text.extend([line.as_str(), "\n"]);
+        }
+    }
+    text
 }
 
 fn cii(root: Tree<'_>) -> Reading {
@@ -146,6 +141,7 @@ fn cii(root: Tree<'_>) -> Reading {
             .find(|child| child.name().ends_with(ending))
             .unwrap_or_default()
     }
+
     let head = part(root, "ExchangedDocument");
     let trade = part(root, "TradeTransaction");
     let settlement = part(trade, "TradeSettlement");
@@ -154,8 +150,8 @@ fn cii(root: Tree<'_>) -> Reading {
     let means = settlement.all(&["SpecifiedTradeSettlementPaymentMeans"]);
     let terms = settlement.all(&["SpecifiedTradePaymentTerms"]);
     let (amount, total_currency) = money(sums, "GrandTotalAmount", currency);
-    let payable = money(sums, "DuePayableAmount", currency).0;
-    let prepaid = money(sums, "TotalPrepaidAmount", currency).0;
+    let (payable, _) = money(sums, "DuePayableAmount", currency);
+    let (prepaid, _) = money(sums, "TotalPrepaidAmount", currency);
 
     // Terms with a discount name the last day of the discount, and not the day on which the bill is
     // due.
@@ -180,7 +176,7 @@ fn cii(root: Tree<'_>) -> Reading {
         date: day(head.text("IssueDateTime")),
         due: terms
             .iter()
-            .filter(|one| !has_discount(one))
+            .filter(|terms| !has_discount(terms))
             .find_map(due)
             .or_else(|| terms.iter().filter_map(due).max()),
         amount,
@@ -218,16 +214,15 @@ fn ubl(root: Tree<'_>) -> Reading {
     let currency = root.child("DocumentCurrencyCode");
     let seller = root.child("AccountingSupplierParty").child("Party");
     let means = root.all(&["PaymentMeans"]);
-    let total = money(sums, "TaxInclusiveAmount", currency);
-    let payable = money(sums, "PayableAmount", currency);
-    let prepaid = money(sums, "PrepaidAmount", currency)
-        .0
-        .unwrap_or(Decimal::new(0, 0));
+    let (total, total_currency) = money(sums, "TaxInclusiveAmount", currency);
+    let (payable, payable_currency) = money(sums, "PayableAmount", currency);
+    let (prepaid, _) = money(sums, "PrepaidAmount", currency);
+    let prepaid = prepaid.unwrap_or(Decimal::new(0, 0));
     let other_dues = means
         .iter()
         .copied()
         .chain(root.all(&["PaymentTerms"]))
-        .map(|it| it.child("PaymentDueDate"));
+        .map(|element| element.child("PaymentDueDate"));
 
     let mut reading = Reading {
         subtype: subtype(root.child("InvoiceTypeCode")),
@@ -250,9 +245,9 @@ fn ubl(root: Tree<'_>) -> Reading {
             .chain(other_dues)
             .find_map(|due| day(due.own_text())),
         // Outside EN 16931, only the payable amount is required.
-        amount: total.0.or_else(|| payable.0?.plus(prepaid)),
-        payable: payable.0,
-        currency: total.1.or(payable.1),
+        amount: total.or_else(|| payable?.plus(prepaid)),
+        payable,
+        currency: total_currency.or(payable_currency),
         iban: iban::list(
             means
                 .iter()
@@ -281,10 +276,11 @@ fn ubl(root: Tree<'_>) -> Reading {
 fn add_stated_discount(
     reading: &mut Reading,
     terms: Tree<'_>,
-    names: [&str; 2],
+    [percent_name, amount_name]: [&str; 2],
     until: Option<Date>,
 ) -> Option<()> {
-    let [percent, amount] = names.map(|name| plain_number(terms.child(name).own_text()));
+    let percent = plain_number(terms.child(percent_name).own_text());
+    let amount = plain_number(terms.child(amount_name).own_text());
     let until = until.or(reading.due)?;
     match amount {
         Some(amount) => reading.add_discount(Decimal::new(100, 0), amount, until),

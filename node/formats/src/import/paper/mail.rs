@@ -74,6 +74,7 @@ pub struct Unwrapped {
     unpacked_bytes: usize,
 }
 
+/// A file that is attached to a mail, directly or inside an archive or another mail.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct File {
     pub name: String,
@@ -91,11 +92,11 @@ pub fn read(mail: &[u8]) -> Result<Unwrapped, Stopped> {
     receive(UNWRAP.run(&(), Cursor::new(mail), Some(mail.len() as u64))?)
 }
 
-/// Takes what a child sends, within the limits.
+/// Reads and validates what a child sends about one mail.
 pub fn receive(mut stream: Stream<impl Read + Seek>) -> Result<Unwrapped, Stopped> {
-    let mut all = stream.json::<Unwrapped>(SUMMARY_MAX_BYTES)?;
-    all.files.truncate(FILES_MAX);
-    for file in &mut all.files {
+    let mut unwrapped = stream.json::<Unwrapped>(SUMMARY_MAX_BYTES)?;
+    unwrapped.files.truncate(FILES_MAX);
+    for file in &mut unwrapped.files {
         file.bytes = stream.bytes(PAPER_MAX_BYTES)?;
     }
 
@@ -103,18 +104,26 @@ pub fn receive(mut stream: Stream<impl Read + Seek>) -> Result<Unwrapped, Stoppe
     Ok(Unwrapped {
         reading: Reading {
             is_exact: false,
-            ..all.reading.checked()
+            ..unwrapped.reading.checked()
         },
-        ..all
+        ..unwrapped
     })
 }
 
 fn work(parent: &Parent) -> io::Result<()> {
-    let all = Unwrapped::of(&parent.whole_file()?);
-    parent.send_json(&all)?;
-    all.files
+    let unwrapped = Unwrapped::of(&parent.whole_file()?);
+    parent.send_json(&unwrapped)?;
+    unwrapped
+        .files
         .iter()
         .try_for_each(|file| parent.send(&file.bytes))
+}
+
+/// Whether a mail is the one that was received, or is attached to it.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Nesting {
+    Outermost,
+    Enclosed,
 }
 
 impl Unwrapped {
@@ -135,10 +144,13 @@ impl Unwrapped {
         };
 
         let subject = label(mail.subject().unwrap_or_default());
-        let [plain, html] = mime::versions(&mail).map(|text| {
-            guess::mail::reading(&subject, &text[..text.floor_char_boundary(TEXT_MAX_BYTES)])
-                .checked()
-        });
+        let guess_content = |text: &str| {
+            let text = &text[..text.floor_char_boundary(TEXT_MAX_BYTES)];
+            guess::mail::reading(&subject, text).checked()
+        };
+        let [plain, html] = mime::versions(&mail);
+        let plain = guess_content(&plain);
+        let html = guess_content(&html);
 
         // The plain version often only points to the other.
         let reading = if plain.amount.is_none() && html.amount.is_some() {
@@ -146,45 +158,48 @@ impl Unwrapped {
         } else {
             plain
         };
-        let mut all = Self {
+        let mut unwrapped = Self {
             reading,
             ..Self::default()
         };
-        all.open_mail(&mail, false, 0);
-        all
+        unwrapped.open_mail(&mail, Nesting::Outermost, 0);
+        unwrapped
     }
 
-    fn open_mail(&mut self, mail: &Message<'_>, is_enclosed: bool, depth: usize) {
+    fn open_mail(&mut self, mail: &Message<'_>, nesting: Nesting, depth: usize) {
+        let is_enclosed = nesting == Nesting::Enclosed;
         for part in &mail.parts {
             let name = part.attachment_name().unwrap_or_default().to_owned();
             let media = mime::media_type(part);
             match (&part.body, mime::content(mail, part)) {
                 (PartType::Multipart(_), _) => {}
                 (PartType::Message(inner), _) if depth < DEPTH_MAX => {
-                    self.open_mail(inner, true, depth + 1)
+                    self.open_mail(inner, Nesting::Enclosed, depth + 1);
                 }
-                (_, Some(bytes)) if !media.ends_with("pkcs7-mime") => self.open(
-                    File {
+                (_, Some(bytes)) if !media.ends_with("pkcs7-mime") => {
+                    let file = File {
                         name,
                         is_enclosed,
                         bytes,
                         is_invoice: false,
-                    },
-                    depth,
-                ),
+                    };
+                    self.open(file, depth);
+                }
                 _ => self.has_closed_part = true,
             }
         }
     }
 
+    /// Adds a file if it is a paper, or else looks for papers inside it.
     fn open(&mut self, file: File, depth: usize) {
         let bytes = &file.bytes[..];
         let name = file.name.to_ascii_lowercase();
-        let holds = |mark: &str| memmem::find(bytes, mark.as_bytes()).is_some();
+        let contains = |mark: &str| memmem::find(bytes, mark.as_bytes()).is_some();
         let is_mail = || {
             name.ends_with(".eml")
-                || crate::import::mail::recognises(bytes) && holds("ontent-Type:")
+                || crate::import::mail::recognises(bytes) && contains("ontent-Type:")
         };
+
         if depth > DEPTH_MAX
             || CLOSED.iter().any(|start| bytes.starts_with(start))
             || name.ends_with(".p7m")
@@ -201,23 +216,26 @@ impl Unwrapped {
             self.carve(&file);
         } else if is_pdf(bytes) {
             self.keep(file);
-        } else if INVOICES.into_iter().any(holds) && !is_mail() {
+        } else if INVOICES.into_iter().any(contains) && !is_mail() {
             self.keep(File {
                 is_invoice: true,
                 ..file
             });
-        } else if let Some(mail) = is_mail().then(|| mime::parse(bytes)).flatten() {
-            self.open_mail(&mail, true, depth + 1);
+        } else if is_mail()
+            && let Some(mail) = mime::parse(bytes)
+        {
+            self.open_mail(&mail, Nesting::Enclosed, depth + 1);
         } else {
             // A PDF that is still encoded was uuencoded, or its part has a broken boundary or
             // header.
             self.has_closed_part |= name.ends_with(".pdf")
-                || holds("\nJVBERi0")
+                || contains("\nJVBERi0")
                 || bytes.starts_with(b"JVBERi0")
-                || holds("\nM)5!$1BT");
+                || contains("\nM)5!$1BT");
         }
     }
 
+    /// Returns `None` if some member could not be opened.
     fn open_archive(&mut self, file: &File, depth: usize) -> Option<()> {
         let mut archive = ZipArchive::new(Cursor::new(&file.bytes)).ok()?;
         // An office document is an archive too, and its parts are no papers.
@@ -238,29 +256,40 @@ impl Unwrapped {
         (archive.len() <= MEMBERS_MAX).then_some(())
     }
 
-    fn unpack(&mut self, packed: impl Read, name: &str, within: &File, depth: usize) -> Option<()> {
+    /// Decompresses a file that lies within `container`, and opens it. Returns `None` if it is
+    /// damaged or too large.
+    fn unpack(
+        &mut self,
+        packed: impl Read,
+        name: &str,
+        container: &File,
+        depth: usize,
+    ) -> Option<()> {
         let mut bytes = Vec::new();
-        let room = MAIL_MAX_BYTES.checked_sub(self.unpacked_bytes)?;
-        let read = packed.take(room as u64 + 1).read_to_end(&mut bytes);
+        let allowed = MAIL_MAX_BYTES.checked_sub(self.unpacked_bytes)?;
+        let result = packed.take(allowed as u64 + 1).read_to_end(&mut bytes);
         self.unpacked_bytes += bytes.len();
-        read.ok().filter(|length| *length <= room)?;
-        self.open(
-            File {
-                name: name.to_owned(),
-                bytes,
-                ..*within
-            },
-            depth + 1,
-        );
+        if result.ok()? > allowed {
+            return None;
+        }
+
+        let file = File {
+            name: name.to_owned(),
+            bytes,
+            ..*container
+        };
+        self.open(file, depth + 1);
         Some(())
     }
 
     /// Takes the PDFs out of a `winmail.dat`, which holds each attachment in one piece.
     fn carve(&mut self, file: &File) {
-        let starts = Vec::from_iter(memmem::find_iter(&file.bytes, b"%PDF-").take(FILES_MAX + 1));
-        for (place, start) in starts.iter().enumerate() {
-            let piece =
-                &file.bytes[*start..starts.get(place + 1).copied().unwrap_or(file.bytes.len())];
+        let starts: Vec<_> = memmem::find_iter(&file.bytes, b"%PDF-")
+            .take(FILES_MAX + 1)
+            .collect();
+        for (index, start) in starts.iter().enumerate() {
+            let next_start = starts.get(index + 1).copied().unwrap_or(file.bytes.len());
+            let piece = &file.bytes[*start..next_start];
             match memmem::rfind(piece, b"%%EOF") {
                 Some(end) => self.keep(File {
                     name: String::new(),

@@ -18,8 +18,9 @@ use super::{
 };
 use crate::import::limits::{PAGES_MAX, PAPER_TEXT_MAX_BYTES};
 
-/// Calls `found` with the carried invoice, again after the first page, and again after the last.
-pub(super) fn read(bytes: &[u8], found: &mut dyn FnMut(Reading)) {
+/// Calls `on_progress` with the embedded invoice, again after the first page, and again after the
+/// last.
+pub(super) fn read(bytes: &[u8], on_progress: &mut dyn FnMut(Reading)) {
     // A file that opens without a password is decrypted while it is loaded.
     let Ok(Ok(mut document)) = catch_unwind(|| Document::load_mem(bytes)) else {
         return;
@@ -28,21 +29,23 @@ pub(super) fn read(bytes: &[u8], found: &mut dyn FnMut(Reading)) {
         return;
     }
 
-    let carried = carried(&document);
-    carried.iter().cloned().for_each(&mut *found);
-    let mut tell = |rows: &[rows::Row]| match carried.clone() {
-        Some(invoice) if rows.is_empty() => found(invoice),
-        Some(invoice) => found(Reading {
+    let embedded = carried(&document);
+    if let Some(invoice) = &embedded {
+        on_progress(invoice.clone());
+    }
+    let mut report = |rows: &[rows::Row]| match embedded.clone() {
+        Some(invoice) if rows.is_empty() => on_progress(invoice),
+        Some(invoice) => on_progress(Reading {
             text: rows::text(rows),
             ..invoice
         }),
-        None => found(guess::reading(rows)),
+        None => on_progress(guess::reading(rows)),
     };
     let mut rows = Vec::new();
 
     for (number, id) in document.get_pages().into_iter().take(PAGES_MAX) {
         if number == 2 {
-            tell(&rows);
+            report(&rows);
         }
 
         let mut page = PdfPage::default();
@@ -52,17 +55,12 @@ pub(super) fn read(bytes: &[u8], found: &mut dyn FnMut(Reading)) {
             output_doc_page(&document, &mut page, number).ok()
         }));
         rows.extend(page.rows());
-        if rows
-            .iter()
-            .flatten()
-            .map(|cell| cell.text.len())
-            .sum::<usize>()
-            > PAPER_TEXT_MAX_BYTES
-        {
+        let text_bytes: usize = rows.iter().flatten().map(|cell| cell.text.len()).sum();
+        if text_bytes > PAPER_TEXT_MAX_BYTES {
             break;
         }
     }
-    tell(&rows);
+    report(&rows);
 }
 
 /// The invoice among the attachments, whatever its name. If several differ, taking the first is a
@@ -73,7 +71,8 @@ fn carried(document: &Document) -> Option<Reading> {
             .get_deref(b"F", document)
             .or_else(|_| file.get_deref(b"UF", document))
             .ok()?;
-        Some(invoice::read(&stream.as_stream().ok()?.get_plain_content().ok()?)?.1)
+        let bytes = stream.as_stream().ok()?.get_plain_content().ok()?;
+        invoice::read(&bytes).map(|(_, invoice)| invoice)
     });
     let first = invoices.next()?;
     let is_exact =
@@ -85,15 +84,17 @@ fn carried(document: &Document) -> Option<Reading> {
 /// left out.
 fn attachments(document: &Document) -> Vec<&Dictionary> {
     let mut found = Vec::new();
-    let mut seen = HashSet::new();
-    let mut waiting: Vec<&Object> = document.trailer.get(b"Root").into_iter().collect();
-    while let Some(object) = waiting.pop() {
+    let mut visited = HashSet::new();
+    let mut pending: Vec<&Object> = document.trailer.get(b"Root").into_iter().collect();
+    while let Some(object) = pending.pop() {
         match object {
-            Object::Reference(id) if seen.insert(*id) => waiting.extend(document.objects.get(id)),
-            Object::Array(items) => waiting.extend(items.iter().rev()),
+            Object::Reference(id) if visited.insert(*id) => {
+                pending.extend(document.objects.get(id))
+            }
+            Object::Array(items) => pending.extend(items.iter().rev()),
             Object::Dictionary(entries) => {
                 found.extend(entries.get_deref(b"EF", document).and_then(Object::as_dict));
-                waiting.extend(entries.iter().map(|(_, value)| value));
+                pending.extend(entries.iter().map(|(_, value)| value));
             }
             _ => {}
         }

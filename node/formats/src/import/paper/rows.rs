@@ -1,5 +1,7 @@
-//! Sorts the letters of a page into rows and cells by their places, since a PDF draws them in any
-//! order.
+//! Sorts the letters of a page into rows and cells by their positions, since a PDF draws them in
+//! any order.
+
+use std::cmp::Reverse;
 
 use pdf_extract::{MediaBox, OutputDev, OutputError, Transform};
 use unicode_normalization::UnicodeNormalization;
@@ -34,7 +36,7 @@ struct Letter {
     cell: Cell,
     /// The height of its baseline on the page.
     height: f64,
-    /// The quarter turns by which it is rotated. Its place is that on a page turned so that it
+    /// The quarter turns by which it is rotated. Its position is that on a page turned so that it
     /// stands upright.
     turns: u8,
 }
@@ -43,17 +45,18 @@ impl PdfPage {
     /// The rows from top to bottom. Text that runs another way, as in a margin, comes last.
     pub(super) fn rows(mut self) -> Vec<Row> {
         let mut counts = [0_usize; 4];
-        self.0
-            .iter()
-            .for_each(|letter| counts[usize::from(letter.turns)] += 1);
-        let way = |letter: &Letter| (usize::MAX - counts[usize::from(letter.turns)], letter.turns);
-        self.0.sort_by(|one, other| {
-            way(one)
-                .cmp(&way(other))
-                .then(other.height.total_cmp(&one.height))
+        for letter in &self.0 {
+            counts[usize::from(letter.turns)] += 1;
+        }
+        let orientation =
+            |letter: &Letter| (Reverse(counts[usize::from(letter.turns)]), letter.turns);
+        self.0.sort_by(|a, b| {
+            orientation(a)
+                .cmp(&orientation(b))
+                .then(b.height.total_cmp(&a.height))
         });
-        let mut lines: Vec<Vec<Letter>> = Vec::new();
 
+        let mut lines: Vec<Vec<Letter>> = Vec::new();
         for letter in self.0 {
             let is_level = |first: &Letter| {
                 let gap = ROW_GAP * first.cell.size.min(letter.cell.size);
@@ -76,20 +79,20 @@ impl PdfPage {
 impl OutputDev for PdfPage {
     fn output_character(
         &mut self,
-        at: &Transform,
+        transform: &Transform,
         width: f64,
         _: f64,
         size: f64,
         text: &str,
     ) -> Result<(), OutputError> {
-        let along = at.m11 * size.signum();
-        let across = at.m12 * size.signum();
+        let along = transform.m11 * size.signum();
+        let across = transform.m12 * size.signum();
         let (turns, left, height) = match (along.abs() >= across.abs(), along >= 0.0, across >= 0.0)
         {
-            (true, true, _) => (0, at.m31, at.m32),
-            (false, _, true) => (1, at.m32, -at.m31),
-            (true, false, _) => (2, -at.m31, -at.m32),
-            (false, _, false) => (3, -at.m32, at.m31),
+            (true, true, _) => (0, transform.m31, transform.m32),
+            (false, _, true) => (1, transform.m32, -transform.m31),
+            (true, false, _) => (2, -transform.m31, -transform.m32),
+            (false, _, false) => (3, -transform.m32, transform.m31),
         };
         let right = left + width * size.abs() * along.hypot(across);
 
@@ -99,7 +102,7 @@ impl OutputDev for PdfPage {
             text,
             left,
             right,
-            size: size.abs() * at.m21.hypot(at.m22),
+            size: size.abs() * transform.m21.hypot(transform.m22),
         };
         if self.0.len() < PAGE_LETTERS_MAX && !cell.text.is_empty() {
             self.0.push(Letter {
@@ -138,7 +141,7 @@ impl OutputDev for PdfPage {
 }
 
 fn cells(mut line: Vec<Letter>) -> Row {
-    line.sort_by(|one, other| one.cell.left.total_cmp(&other.cell.left));
+    line.sort_by(|a, b| a.cell.left.total_cmp(&b.cell.left));
     let mut row = Row::new();
     let mut last_left = f64::NEG_INFINITY;
     let mut after_blank = false;

@@ -31,12 +31,12 @@ impl Blocks {
         }
 
         let block = self.blocks.len() - 1;
-        let [number, start, length] = [block, self.blocks[block].len(), bytes.len()]
-            .map(|number| u32::try_from(number).expect("no record of a file has four gigabytes"));
+        let to_u32 =
+            |number: usize| u32::try_from(number).expect("no record of a file has four gigabytes");
         self.places.push(Place {
-            block: number,
-            start,
-            length,
+            block: to_u32(block),
+            start: to_u32(self.blocks[block].len()),
+            length: to_u32(bytes.len()),
         });
         self.blocks[block].extend_from_slice(bytes);
     }

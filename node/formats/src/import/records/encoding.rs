@@ -54,7 +54,9 @@ impl Words {
     #[cfg(not(target_arch = "wasm32"))]
     pub(super) fn encode(&self) -> Vec<u8> {
         let mut bytes = Vec::new();
-        self.all.iter().for_each(|word| put_str(&mut bytes, word));
+        for word in &self.all {
+            put_str(&mut bytes, word);
+        }
         bytes
     }
 
@@ -64,20 +66,23 @@ impl Words {
         while !bytes.is_empty() {
             // A word that comes twice would shift the numbers of those behind it.
             let next = words.all.len();
-            words
-                .number(take_str(&mut bytes)?)
-                .filter(|number| *number == next)?;
+            if words.number(take_str(&mut bytes)?)? != next {
+                return None;
+            }
         }
         Some(words)
     }
 
-    /// The number of a word, which is added if it is new and there is room.
+    /// The number of a word, which is added if it is new and within the limits.
     fn number(&mut self, word: &str) -> Option<usize> {
         if let Some(number) = self.numbers.get(word) {
             return Some(*number);
         }
-        let number = Some(self.all.len())
-            .filter(|number| *number < WORDS_MAX && word.len() <= WORD_MAX_BYTES)?;
+        let number = self.all.len();
+        if number >= WORDS_MAX || word.len() > WORD_MAX_BYTES {
+            return None;
+        }
+
         self.all.push(word.to_owned());
         self.numbers.insert(word.to_owned(), number);
         Some(number)
@@ -103,7 +108,9 @@ impl Words {
 
         self.put_key(to, record.id.as_str());
         put_number(to, identity.likely.len());
-        identity.likely.iter().for_each(|key| self.put_key(to, key));
+        for key in &identity.likely {
+            self.put_key(to, key);
+        }
         self.put_fields(to, fields);
     }
 
@@ -128,7 +135,12 @@ impl Words {
     }
 
     fn put_word(&mut self, to: &mut Vec<u8>, text: &str) {
-        match (!text.contains(GAP)).then(|| self.number(text)).flatten() {
+        let number = if text.contains(GAP) {
+            None
+        } else {
+            self.number(text)
+        };
+        match number {
             Some(number) => put_number(to, FIRST_WORD + number),
             None => put_spelled(to, text),
         }
@@ -249,8 +261,8 @@ fn take_value(from: &mut &[u8]) -> Option<Value> {
         TEXT => Some(Value::text(take_str(from)?)),
         OTHER => {
             let config = bincode::config::standard().with_limit::<CLAIMED_MAX_BYTES>();
-            let (value, read) = bincode::serde::decode_from_slice(from, config).ok()?;
-            from.split_off(..read).map(|_| value)
+            let (value, length) = bincode::serde::decode_from_slice(from, config).ok()?;
+            from.split_off(..length).map(|_| value)
         }
         _ => None,
     }

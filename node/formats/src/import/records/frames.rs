@@ -26,26 +26,26 @@ impl Records {
         budget: &mut Budget,
     ) -> Result<(), Stopped> {
         let mut rest = frame;
-        let mut count = 0;
-        let mut why = Stopped::Crashed;
-        let mut item = self.words.take_head(&mut rest).ok_or(why)?;
+        let mut field_count = 0;
+        let mut cause = Stopped::Crashed;
+        let mut item = self.words.take_head(&mut rest).ok_or(cause)?;
         if frame.len() - rest.len() > HEAD_MAX_BYTES {
             return Err(Stopped::Output);
         }
 
         let check = |value: Value| {
-            count += 1;
-            if count > FIELDS_PER_RECORD_MAX {
+            field_count += 1;
+            if field_count > FIELDS_PER_RECORD_MAX {
                 return None;
             }
             let value = value.checked().ok()?;
             if !budget.takes_value(&value) {
-                why = Stopped::Output;
+                cause = Stopped::Output;
                 return None;
             }
             Some(value)
         };
-        item.fields = self.words.take_fields(&mut rest, check).ok_or(why)?;
+        item.fields = self.words.take_fields(&mut rest, check).ok_or(cause)?;
         if item.fields.is_empty() || !rest.is_empty() {
             return Err(Stopped::Crashed);
         }
@@ -60,9 +60,9 @@ impl Records {
     /// The file's words, and then each record.
     pub(in crate::import) fn frames<E>(
         &self,
-        frame: &mut dyn FnMut(&[u8]) -> Result<(), E>,
+        send: &mut dyn FnMut(&[u8]) -> Result<(), E>,
     ) -> Result<(), E> {
-        frame(&self.words.encode())?;
-        (0..self.len()).try_for_each(|index| frame(self.rows.get(index)))
+        send(&self.words.encode())?;
+        (0..self.len()).try_for_each(|index| send(self.rows.get(index)))
     }
 }

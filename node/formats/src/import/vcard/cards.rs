@@ -52,6 +52,7 @@ pub(super) struct Cards<'b> {
     begun_at: Option<u64>,
 }
 
+/// A property that the next line may continue. `start` and `end` are offsets in the file.
 struct Open {
     number: u64,
     start: usize,
@@ -195,6 +196,7 @@ impl<'b> Iterator for Cards<'b> {
 }
 
 impl Open {
+    /// Whether `line` belongs to this property.
     fn continues(&self, body: &[u8], line: &[u8]) -> bool {
         if self.in_agent || line.starts_with(b" ") || line.starts_with(b"\t") {
             return true;

@@ -41,28 +41,24 @@ impl Carrier {
     /// Reads the encoding from the parameters before the colon.
     pub(super) fn of(head: &[u8]) -> Self {
         let head = String::from_utf8_lossy(head);
-        let mut parameters = head
-            .split(';')
-            .skip(1)
-            .map(|parameter| parameter.trim().to_ascii_uppercase());
-        parameters
-            .find_map(|parameter| {
-                let (is_named, word) = match parameter.split_once('=') {
-                    Some((name, word)) if name.trim_end() == "ENCODING" => {
-                        (true, word.trim().trim_matches('"'))
-                    }
-                    Some(_) => return None,
-                    None => (false, parameter.as_str()),
-                };
-                match word {
-                    "QUOTED-PRINTABLE" => Some(Self::QuotedPrintable),
-                    "BASE64" => Some(Self::Base64),
-                    "Q" if is_named => Some(Self::QuotedPrintable),
-                    "B" if is_named => Some(Self::Base64),
-                    _ => None,
+        for parameter in head.split(';').skip(1) {
+            let parameter = parameter.trim().to_ascii_uppercase();
+            let (is_named, word) = match parameter.split_once('=') {
+                Some((name, word)) if name.trim_end() == "ENCODING" => {
+                    (true, word.trim().trim_matches('"'))
                 }
-            })
-            .unwrap_or(Self::Plain)
+                Some(_) => continue,
+                None => (false, parameter.as_str()),
+            };
+            match word {
+                "QUOTED-PRINTABLE" => return Self::QuotedPrintable,
+                "BASE64" => return Self::Base64,
+                "Q" if is_named => return Self::QuotedPrintable,
+                "B" if is_named => return Self::Base64,
+                _ => {}
+            }
+        }
+        Self::Plain
     }
 }
 
@@ -121,18 +117,20 @@ pub(super) enum Content {
 
 impl Property {
     /// Parses a property, or returns `None` if it has no colon. `of_file` is the file's encoding.
-    /// `indents` says that a space follows each soft break.
-    pub(super) fn read(raw: &[u8], of_file: &'static Encoding, indents: bool) -> Option<Self> {
+    /// `indents_soft_breaks` says that a space follows each soft break.
+    pub(super) fn read(
+        raw: &[u8],
+        of_file: &'static Encoding,
+        indents_soft_breaks: bool,
+    ) -> Option<Self> {
         let carrier = Carrier::of(&raw[..colon(raw)?]);
-        let unfolded = unfold(raw, carrier == Carrier::QuotedPrintable, indents);
+        let unfolded = unfold(raw, carrier, indents_soft_breaks);
+        let undeclared = Charset {
+            named: None,
+            of_file,
+        };
         let mut colon = colon(&unfolded)?;
-        let (mut group, mut name, mut parameters) = head(
-            &unfolded[..colon],
-            Charset {
-                named: None,
-                of_file,
-            },
-        );
+        let (mut group, mut name, mut parameters) = head(&unfolded[..colon], undeclared);
         let ends_in_label = parameters.last().is_some_and(|last| last.name == "LABEL");
 
         if name == "ADR" && ends_in_label && !unfolded[..colon].ends_with(b"\"") {
@@ -144,14 +142,8 @@ impl Property {
             colon += first_part
                 .iter()
                 .rposition(|byte| *byte == b':')
-                .map_or(0, |at| at + 1);
-            (group, name, parameters) = head(
-                &unfolded[..colon],
-                Charset {
-                    named: None,
-                    of_file,
-                },
-            );
+                .map_or(0, |index| index + 1);
+            (group, name, parameters) = head(&unfolded[..colon], undeclared);
         }
 
         let value = if name == "AGENT" {
@@ -159,12 +151,12 @@ impl Property {
         } else {
             unfolded[colon + 1..].to_vec()
         };
-        let named = parameters
+        let declared = parameters
             .iter()
             .find(|parameter| parameter.name == "CHARSET");
-        let named = named.and_then(|charset| Encoding::for_label(charset.value.as_bytes()));
+        let declared = declared.and_then(|charset| Encoding::for_label(charset.value.as_bytes()));
         let charset = Charset {
-            named: named.filter(|named| *named != UTF_8),
+            named: declared.filter(|declared| *declared != UTF_8),
             of_file,
         };
 
@@ -197,10 +189,10 @@ impl Property {
         types
     }
 
-    pub(super) fn parameter(&self, wanted: &str) -> Option<&str> {
+    pub(super) fn parameter(&self, name: &str) -> Option<&str> {
         self.parameters
             .iter()
-            .find(|parameter| parameter.name == wanted)
+            .find(|parameter| parameter.name == name)
             .map(|parameter| &*parameter.value)
     }
 
@@ -208,11 +200,11 @@ impl Property {
     pub(super) fn rest(&self) -> String {
         let mut rest = self.name.clone();
         for Parameter { name, value } in &self.parameters {
-            let is_told = matches!(
+            let has_own_field = matches!(
                 &**name,
                 "TYPE" | "ENCODING" | "CHARSET" | "VALUE" | "LABEL" | OMITTED_YEAR
             ) || (name == "PREF" && value == "1");
-            if !is_told {
+            if !has_own_field {
                 rest.push_str(&format!(";{name}={value}"));
             }
         }
@@ -371,11 +363,11 @@ fn head(head: &[u8], charset: Charset) -> (Option<String>, String, Vec<Parameter
         let (name, value) = parameter.split_once('=').unwrap_or(("TYPE", parameter));
         let name = name.trim().to_ascii_uppercase();
         let value = value.trim().replace('"', "");
-        let carries = matches!(
+        let is_transfer_encoding = matches!(
             &*value.to_ascii_uppercase(),
             "QUOTED-PRINTABLE" | "BASE64" | "8BIT" | "7BIT"
         );
-        (!carries && !value.is_empty()).then_some(Parameter { name, value })
+        (!is_transfer_encoding && !value.is_empty()).then_some(Parameter { name, value })
     };
 
     (
@@ -404,17 +396,17 @@ fn colon(property: &[u8]) -> Option<usize> {
 }
 
 /// Removes line ends, the space after each, and the `=` of soft breaks.
-fn unfold(raw: &[u8], is_quoted_printable: bool, indents: bool) -> Vec<u8> {
+fn unfold(raw: &[u8], encoding: Carrier, indents_soft_breaks: bool) -> Vec<u8> {
     let mut lines = raw
         .split(|byte| *byte == b'\n')
         .map(|line| line.strip_suffix(b"\r").unwrap_or(line));
     let mut unfolded = lines.next().unwrap_or_default().to_vec();
     for line in lines {
-        let is_soft = is_quoted_printable && unfolded.ends_with(b"=");
+        let is_soft = encoding == Carrier::QuotedPrintable && unfolded.ends_with(b"=");
         if is_soft {
             unfolded.pop();
         }
-        let is_indented = (!is_soft || indents) && begins_blank(line);
+        let is_indented = (!is_soft || indents_soft_breaks) && begins_blank(line);
         unfolded.extend_from_slice(if is_indented { &line[1..] } else { line });
     }
     unfolded

@@ -35,6 +35,7 @@ const MAILBOXES: [&str; 12] = [
     "spectrum.net",
 ];
 
+/// Which list a name is from: our own, or the one made from OpenStreetMap.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Origin {
     Own,
@@ -107,10 +108,12 @@ impl Alias {
     /// the last word.
     pub(super) fn may_be_cut_to(&self, bytes: usize) -> bool {
         let missing = self.key.len().saturating_sub(bytes);
-        let is_enough = missing > 0 && missing * 3 <= bytes && missing + 3 <= self.last_word_bytes;
+        let leaves_enough =
+            missing > 0 && missing * 3 <= bytes && missing + 3 <= self.last_word_bytes;
         // Without its `s`, a name such as Marshalls is somebody's surname.
-        let is_enough = is_enough && !(missing == 1 && self.key.ends_with('s') && bytes < 12);
-        is_enough && self.strength != Strength::Weak && (self.origin == Origin::Own || bytes >= 11)
+        let may_be_surname = missing == 1 && self.key.ends_with('s') && bytes < 12;
+        let is_long_enough = self.origin == Origin::Own || bytes >= 11;
+        leaves_enough && !may_be_surname && self.strength != Strength::Weak && is_long_enough
     }
 
     fn shares_a_country(&self, other: &Self) -> bool {
@@ -206,6 +209,6 @@ fn read(
         }
     }
 
-    aliases.sort_by(|one, other| one.key.cmp(&other.key));
+    aliases.sort_by(|left, right| left.key.cmp(&right.key));
     (aliases, domains)
 }

@@ -18,7 +18,7 @@ use maud::{Markup, html};
 
 use super::shown::{self, goes_to, may_keep, passphrase, when, wrong};
 use crate::framework::{
-    Choice, FormData, PageContext, PageResult, Tab, bdi, go, lent_row, marked, parts::*, time,
+    Choice, FormData, PageContext, PageResult, Tab, bdi, go, lent_row, marked, parts::*,
 };
 
 fn wished(detail: &AskDetailJson) -> Duration {
@@ -36,7 +36,7 @@ fn longer(detail: &AskDetailJson) -> Option<Timestamp> {
     if wished(detail) > AGENT_LOAN {
         return Some(now.after(wished(detail)));
     }
-    let tonight = time(&locale().end_of_day(&locale().day_ahead(0).to_string())?)?;
+    let tonight = locale().end_of_day(&locale().day_ahead(0).to_string())?;
     Some(tonight.min(now.after(AGENT_LOAN_MAX))).filter(|end| *end > now.after(AGENT_LOAN))
 }
 
@@ -183,7 +183,7 @@ pub async fn lend(context: PageContext, id: String, sent: FormData) -> PageResul
     let until = time_text::parse_rfc3339(sent.one("until"));
     let answer = AnswerAsk::new(id)
         .only(to_texts(sent.all("lend")))
-        .until(until.map(time_text::rfc3339));
+        .until(until);
     let Err(error) = context.call_proved(answer, sent.exact("pass")).await else {
         return Ok(context.done(shown::path(&detail.ask.peer, ""), "agent-go-on"));
     };

@@ -2,7 +2,7 @@
 
 use allod_api::{BillState, DOCUMENT_NEW_DAYS, DocumentJson, ListDocuments, Subtype, Text};
 use allod_client::ClientError;
-use allod_core::finance::days_between;
+use allod_finance::days_between;
 use allod_messages::{bills::Worded, insights::figures::number};
 use itertools::Itertools;
 use maud::{Markup, Render, html};

@@ -1,7 +1,7 @@
 //! The form for a new wish. A contract whose price went up fills it in, with `from`, `category` and
 //! `currency`. If the user is already looking in that category, it leads to that wish instead.
 
-use allod_api::{AddWish, ListTerms, ListWishes, Text, Url, WishJson};
+use allod_api::{AddWish, ListTerms, ListWishes, Text, Url, WishJson, Word};
 use allod_core::country;
 use allod_messages::{buying, terms::title};
 use allod_protocol::model::market::{Area, Category};
@@ -119,8 +119,8 @@ fn request(sent: &FormData) -> Result<AddWish, Mistake> {
 
     Ok(AddWish {
         max,
-        until,
-        ..AddWish::new(text, category)
+        ..AddWish::new(text, Word::parse(category))
+            .until(until)
             .area(area.as_str())
             .terms(sent.some("terms"))
     })

@@ -2,7 +2,7 @@
 
 use allod_api::{
     ChoiceJson, ComparisonJson, ContractJson, NoteSwitch, OldContractJson, ShowInsights,
-    SwitchStage, Text, WishJson, addressee,
+    SwitchStage, Text, WishJson, Word, addressee,
 };
 use allod_formats::payee::key;
 use allod_messages::{buying, insights::figures::full_name, plain, rights};
@@ -192,7 +192,7 @@ fn correction(
 
 pub async fn note(context: PageContext, id: String, sent: FormData) -> PageResult {
     let request = NoteSwitch::new(&id)
-        .stage(sent.some("stage"))
+        .stage(sent.some("stage").map(Word::parse))
         .replaces(sent.some("replaces"));
     context.call_or_back(request, path(&id)).await?;
     Ok(context.done(path(&id), "page-saved"))

@@ -117,7 +117,6 @@ async fn report(mut context: PageContext, sent: FormData) -> PageResult {
     } else if since.is_none() && sent.has("since") {
         Some(failed("page-write-date"))
     } else {
-        let since = since.map(time_text::rfc3339);
         match context
             .try_call(
                 ReportBreach::new(&selectors, text)

@@ -3,11 +3,11 @@
 //! Nothing here writes: a lent value in the company's record could no longer be taken back.
 
 use allod_api::FieldJson;
-use allod_core::index::links::phone_key;
 use allod_messages::things::{
     self, ME, Thing, is_mine, is_only_for, of_fields, parts, shortened, text_field,
 };
 use allod_protocol::sharing::gift::ID_PREFIX;
+use allod_search::links::phone_key;
 use itertools::Itertools;
 use maud::{Markup, html};
 

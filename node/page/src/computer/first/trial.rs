@@ -6,7 +6,7 @@
 use std::sync::Mutex;
 
 use allod_api::ContractJson;
-use allod_core::finance::Books;
+use allod_finance::Books;
 use allod_formats::import::{Hints, ImportError, confined};
 use allod_messages::insights::{contract_json, found::Found};
 use axum::{extract::Request, response::Response};

@@ -6,7 +6,7 @@ use std::cmp::Reverse;
 
 use allod_api::{ContractJson, ListOfKind, ListSums, ShowInsights, SumJson, Url};
 use allod_client::ClientError;
-use allod_core::finance::sums::REFUNDS;
+use allod_finance::sums::REFUNDS;
 use allod_messages::{
     insights::{
         figures::{

@@ -7,7 +7,7 @@ use std::{
 };
 
 use allod_api::{LEFT_OUT, ListSums, SumGroup, SumJson, SumPeriod, Url};
-use allod_core::finance::{CARD, FUTURE, sums::INCOME};
+use allod_finance::{CARD, FUTURE, sums::INCOME};
 use allod_messages::insights::{
     figures::{Series, day, group_name, months_before, number, share},
     period::{Period, opens},

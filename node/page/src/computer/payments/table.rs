@@ -1,7 +1,7 @@
 //! The table of payments that the screens share.
 
 use allod_api::{OWN, PAYMENT_PREFIX, PaymentJson, PaymentsTotalJson, Text};
-use allod_core::finance::sums::Flow;
+use allod_finance::sums::Flow;
 use allod_messages::insights::figures::{counted, group_name};
 use maud::{Markup, Render, html};
 

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use allod_api::{ID_PREFIX, PaidJson, PayeeGuessJson};
 use allod_app::server::{Api, Reply, rows::fingerprint};
-use allod_core::finance::corrections::{Change, Correction, Corrections, Said};
+use allod_finance::corrections::{Change, Correction, Corrections, Said};
 use allod_formats::import::{
     mail::{Sender, key},
     record_name,

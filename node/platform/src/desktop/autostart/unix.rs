@@ -13,35 +13,29 @@ use super::{Autostart, Manager};
 /// The package's unit. Every other unit is made from it, so that all have the same hardening.
 const UNIT: &str = include_str!("../../../../package/allod.service");
 
-pub fn place(name: &str) -> Option<(Manager, PathBuf)> {
+/// Chooses the manager and the file for an entry. An entry that exists decides, and otherwise
+/// systemd is preferred.
+pub fn locate(name: &str) -> Option<(Manager, PathBuf)> {
     let folders = etcetera::choose_base_strategy().ok()?;
-    let unit = (
-        Manager::Systemd,
-        folders
-            .config_dir()
-            .join(format!("systemd/user/{name}.service")),
-    );
-    let entry = (
-        Manager::Xdg,
-        folders
-            .config_dir()
-            .join(format!("autostart/{name}.desktop")),
-    );
+    if cfg!(target_os = "macos") {
+        let agent = folders
+            .home_dir()
+            .join(format!("Library/LaunchAgents/{name}.plist"));
+        return Some((Manager::Launchd, agent));
+    }
 
-    Some(if cfg!(target_os = "macos") {
-        (
-            Manager::Launchd,
-            folders
-                .home_dir()
-                .join(format!("Library/LaunchAgents/{name}.plist")),
-        )
-    } else if unit.1.exists() || !entry.1.exists() && systemctl(&["show-environment"]).is_ok() {
-        unit
+    let config = folders.config_dir();
+    let unit = config.join(format!("systemd/user/{name}.service"));
+    let desktop_entry = config.join(format!("autostart/{name}.desktop"));
+    let has_systemd = || systemctl(&["show-environment"]).is_ok();
+    if unit.exists() || (!desktop_entry.exists() && has_systemd()) {
+        Some((Manager::Systemd, unit))
     } else {
-        entry
-    })
+        Some((Manager::Xdg, desktop_entry))
+    }
 }
 
+/// The entry's text, if it exists.
 pub fn read(entry: &Autostart) -> Option<String> {
     entry
         .file
@@ -49,20 +43,22 @@ pub fn read(entry: &Autostart) -> Option<String> {
         .then(|| fs::read_to_string(&entry.file).unwrap_or_default())
 }
 
-pub fn install(entry: &Autostart, words: &[String]) -> io::Result<()> {
+/// Writes the entry for this command line, and enables it.
+pub fn install(entry: &Autostart, arguments: &[String]) -> io::Result<()> {
     fs::create_dir_all(entry.file.parent().unwrap_or(&entry.file))?;
     match entry.manager {
-        Manager::Launchd => fs::write(&entry.file, plist(&entry.name, words)),
+        Manager::Launchd => fs::write(&entry.file, plist(&entry.name, arguments)),
         Manager::Systemd => {
-            fs::write(&entry.file, unit(&entry.home, words))?;
+            fs::write(&entry.file, unit(&entry.home, arguments))?;
             let enabled =
                 systemctl(&["daemon-reload"]).and_then(|()| systemctl(&["enable", &entry.name]));
             enabled.inspect_err(|_| drop(fs::remove_file(&entry.file)))
         }
-        _ => fs::write(&entry.file, desktop_entry(words)),
+        _ => fs::write(&entry.file, desktop_entry(arguments)),
     }
 }
 
+/// Starts the node through systemd or launchd.
 pub fn start(entry: &Autostart) -> io::Result<()> {
     if entry.manager == Manager::Systemd {
         return systemctl(&["start", &entry.name]);
@@ -75,6 +71,7 @@ pub fn start(entry: &Autostart) -> io::Result<()> {
         .arg(&entry.file))
 }
 
+/// Stops the node if its manager supervises it, and deletes the entry.
 pub fn remove(entry: &Autostart) -> io::Result<()> {
     let _ = match entry.manager {
         Manager::Systemd => systemctl(&["disable", &entry.name, "--now"]),
@@ -88,48 +85,51 @@ pub fn remove(entry: &Autostart) -> io::Result<()> {
     Ok(())
 }
 
-/// A command line in which every path is quoted, with a backslash before each of `signs`.
-fn quoted(words: &[String], signs: &[char]) -> String {
-    let escaped = |word: &String| {
-        signs.iter().fold(word.clone(), |word, sign| {
-            word.replace(*sign, &format!("\\{sign}"))
-        })
-    };
-    let one = |word: &String| {
-        if word.starts_with('/') {
-            format!("\"{}\"", escaped(word))
-        } else {
-            word.clone()
+/// A command line in which every path is quoted, with a backslash before each of `special`.
+fn quoted(arguments: &[String], special: &[char]) -> String {
+    let mut parts = Vec::new();
+    for argument in arguments {
+        if !argument.starts_with('/') {
+            parts.push(argument.clone());
+            continue;
         }
-    };
-    words.iter().map(one).collect::<Vec<_>>().join(" ")
+
+        let mut path = argument.clone();
+        for character in special {
+            path = path.replace(*character, &format!("\\{character}"));
+        }
+        parts.push(format!("\"{path}\""));
+    }
+    parts.join(" ")
 }
 
-fn unit(home: &Path, words: &[String]) -> String {
-    let line = |line: &str| match line.split_once('=') {
-        Some((key @ "ExecStart", _)) => {
-            format!("{key}={}\n", quoted(words, &['\\', '"']).replace('$', "$$"))
-        }
-        Some((key @ "ConditionPathExists", _)) => {
-            format!(
-                "{key}={}\n",
-                home.join(crate::home::SETTINGS_FILE).display()
-            )
-        }
-        Some((key @ "ConditionFileIsExecutable", _)) => format!("{key}={}\n", words[0]),
-        _ => format!("{line}\n"),
-    };
-    UNIT.lines()
-        .map(line)
-        .collect::<String>()
-        .replace('%', "%%")
+/// The package's systemd unit, adapted to this home and this command line.
+fn unit(home: &Path, arguments: &[String]) -> String {
+    let mut text = String::new();
+    for line in UNIT.lines() {
+        let line = match line.split_once('=') {
+            Some((key @ "ExecStart", _)) => {
+                let command = quoted(arguments, &['\\', '"']).replace('$', "$$");
+                format!("{key}={command}\n")
+            }
+            Some((key @ "ConditionPathExists", _)) => {
+                let settings = home.join(crate::home::SETTINGS_FILE);
+                format!("{key}={}\n", settings.display())
+            }
+            Some((key @ "ConditionFileIsExecutable", _)) => format!("{key}={}\n", arguments[0]),
+            _ => format!("{line}\n"),
+        };
+        text.push_str(&line);
+    }
+    text.replace('%', "%%")
 }
 
-fn desktop_entry(words: &[String]) -> String {
-    let program = &words[0];
-    let line = quoted(words, &['\\', '"', '`', '$']).replace('%', "%%");
+fn desktop_entry(arguments: &[String]) -> String {
+    let program = &arguments[0];
+    let line = quoted(arguments, &['\\', '"', '`', '$']).replace('%', "%%");
     format!(
-        "[Desktop Entry]\nType=Application\nName=Allod\nIcon=allod\nTryExec={program}\nExec={line}\nTerminal=false\n"
+        "[Desktop Entry]\nType=Application\nName=Allod\nIcon=allod\n\
+         TryExec={program}\nExec={line}\nTerminal=false\n"
     )
     .replace('\\', "\\\\")
 }
@@ -139,30 +139,27 @@ fn plist(name: &str, words: &[String]) -> String {
     let label = string(name);
     let arguments = words.iter().map(|word| string(word)).collect::<String>();
     format!(
-        "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<plist version=\"1.0\"><dict><key>Label</key>{label}\
+        "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n\
+         <plist version=\"1.0\"><dict><key>Label</key>{label}\
          <key>ProgramArguments</key><array>{arguments}</array><key>RunAtLoad</key><true/>\
          <key>KeepAlive</key><dict><key>Crashed</key><true/></dict></dict></plist>\n"
     )
 }
 
-fn systemctl(order: &[&str]) -> io::Result<()> {
-    run(Command::new("systemctl").arg("--user").args(order))
+fn systemctl(arguments: &[&str]) -> io::Result<()> {
+    run(Command::new("systemctl").arg("--user").args(arguments))
 }
 
 /// Runs a command. If it fails, the first line of its stderr is the error.
 fn run(command: &mut Command) -> io::Result<()> {
     let output = command.stdin(Stdio::null()).output()?;
-    let said = String::from_utf8_lossy(&output.stderr);
-    let why = said
-        .lines()
-        .next()
-        .unwrap_or("it does not say why")
-        .trim_end_matches('.');
     if output.status.success() {
-        Ok(())
-    } else {
-        Err(io::Error::other(why))
+        return Ok(());
     }
+
+    let stderr = String::from_utf8_lossy(&output.stderr);
+    let first_line = stderr.lines().next().unwrap_or("it does not say why");
+    Err(io::Error::other(first_line.trim_end_matches('.')))
 }
 
 #[cfg(test)]

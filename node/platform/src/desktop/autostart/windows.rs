@@ -15,13 +15,15 @@ const LINE_MAX_CHARS: usize = 260;
 /// The program beside ours that starts it without a console.
 const LAUNCHER: &str = "allodw.exe";
 
-pub fn place(name: &str) -> Option<(Manager, PathBuf)> {
+/// The manager of an entry, and its path in the registry.
+pub fn locate(name: &str) -> Option<(Manager, PathBuf)> {
     Some((
         Manager::Windows,
         format!(r"HKEY_CURRENT_USER\{RUN}\{name}").into(),
     ))
 }
 
+/// The entry's command line, if it exists.
 pub fn read(entry: &Autostart) -> Option<String> {
     CURRENT_USER
         .open(RUN)
@@ -29,20 +31,19 @@ pub fn read(entry: &Autostart) -> Option<String> {
         .ok()
 }
 
-pub fn install(entry: &Autostart, words: &[String]) -> io::Result<()> {
-    let launcher =
-        Some(Path::new(&words[0]).with_file_name(LAUNCHER)).filter(|launcher| launcher.exists());
-    let program = launcher.map_or_else(
-        || words[0].clone(),
-        |launcher| launcher.display().to_string(),
-    );
-    let line = Vec::from_iter(
-        [&program]
-            .into_iter()
-            .chain(&words[1..])
-            .map(|word| quoted(word)),
-    )
-    .join(" ");
+/// Writes the entry for this command line. The launcher takes the program's place, if it is
+/// installed.
+pub fn install(entry: &Autostart, arguments: &[String]) -> io::Result<()> {
+    let launcher = Path::new(&arguments[0]).with_file_name(LAUNCHER);
+    let program = if launcher.exists() {
+        launcher.display().to_string()
+    } else {
+        arguments[0].clone()
+    };
+
+    let mut parts = vec![quoted(&program)];
+    parts.extend(arguments[1..].iter().map(|argument| quoted(argument)));
+    let line = parts.join(" ");
     if line.encode_utf16().count() > LINE_MAX_CHARS {
         return Err(io::Error::other(format!(
             "its paths are longer than {LINE_MAX_CHARS} characters together"
@@ -71,7 +72,7 @@ mod tests {
 
     #[test]
     fn an_entry_names_its_home_as_it_is_until_it_is_removed() {
-        let entry = Autostart::of(
+        let entry = Autostart::for_home(
             Path::new(r"C:\Zoë Müller\"),
             &format!("test-{}", std::process::id()),
         )

@@ -11,7 +11,7 @@ use std::{
         mpsc::{self, Receiver},
     },
     thread,
-    time::{Duration, Instant, SystemTime},
+    time::Duration,
 };
 
 use allod_core::lease::Ended;
@@ -23,6 +23,7 @@ use rand_core::Rng;
 use super::{Shard, lock};
 use crate::postgres::{
     database::{DatabaseError, ShardRow, State, beyond_all_positions},
+    dual_instant::DualInstant,
     fetched::{Fetch, Ranges},
     schema,
     session::{Parameters, Session},
@@ -31,7 +32,10 @@ use crate::postgres::{
 
 /// The pause before a statement is sent for the third time, and each time after that.
 const RETRY_PAUSE: Duration = Duration::from_millis(250);
+/// PostgreSQL's codes for corrupted data and for a corrupted index.
+const CORRUPTION_SQLSTATES: [&str; 2] = ["XX001", "XX002"];
 
+/// The connection on which a shard's writer reads and commits.
 pub(super) struct Writer {
     session: Session,
     /// The id that this process writes under.
@@ -45,6 +49,7 @@ impl Writer {
         let mut random = [0; 16];
         rng().fill_bytes(&mut random);
         let hex = format!("{:032x}", u128::from_be_bytes(random));
+        // The column has the type `uuid`.
         let id = [
             &hex[..8],
             &hex[8..12],
@@ -84,6 +89,24 @@ pub struct Found {
     pub rows: Vec<Row>,
     pub before: Option<Vec<u8>>,
     pub after: Option<Vec<u8>>,
+}
+
+impl Found {
+    /// Reads the answer to [`schema::READ`].
+    fn from_answer(answer: &tokio_postgres::Row) -> Result<Self, tokio_postgres::Error> {
+        let keys: Option<Vec<Vec<u8>>> = answer.try_get(0)?;
+        let values: Option<Vec<Vec<u8>>> = answer.try_get(1)?;
+        let keys = keys.unwrap_or_default().into_iter();
+        let mut rows: Vec<Row> = keys.zip(values.unwrap_or_default()).collect();
+
+        // SQL promises no order within an aggregate.
+        rows.sort_by(|(a, _), (b, _)| a.cmp(b));
+        Ok(Self {
+            rows,
+            before: answer.try_get(2)?,
+            after: answer.try_get(3)?,
+        })
+    }
 }
 
 impl Shard {
@@ -140,6 +163,8 @@ impl Shard {
         }
     }
 
+    /// Becomes the shard's writer at position `next`, unless it has changed since `row` was read.
+    /// Returns its vault.
     pub(super) fn take_over(
         &self,
         row: &ShardRow,
@@ -152,9 +177,16 @@ impl Shard {
             position,
         } = &mut *lock(&self.writer);
         let shard = i32::from(self.number);
-        let states = (row.state.as_str(), state.as_str());
-        let parameters: Parameters<'_> = &[&shard, id, &row.position, &next, &states.0, &states.1];
-        let began = (Instant::now(), SystemTime::now());
+        let parameters: Parameters<'_> = &[
+            &shard,
+            id,
+            &row.position,
+            &next,
+            &row.state.as_str(),
+            &state.as_str(),
+        ];
+
+        let began = DualInstant::now();
         let rows = self.send(session, schema::TAKE_OVER, parameters)?;
         let Some(taken) = rows.first() else {
             return Ok(None);
@@ -165,6 +197,7 @@ impl Shard {
             .opened("vault", self.number, taken)
             .map_err(|_| self.end(Ended::Damaged("vault")))?;
         *position = next;
+
         let mut known = self.known();
         known.marks.set_writer(id);
         known.marks.raise(self.number, next);
@@ -172,7 +205,8 @@ impl Shard {
         Ok(Some(vault))
     }
 
-    /// Commits if nothing else did for almost a heartbeat, or if the others have news.
+    /// Commits an empty batch if nothing else was committed for almost a heartbeat, or if the
+    /// notice has changed.
     pub(super) fn beat(&self) {
         let is_due = |age| age >= self.pace.heartbeat * 3 / 4 || !self.known().is_notice_sent;
         if self.unconfirmed_for().is_some_and(is_due) {
@@ -180,6 +214,7 @@ impl Shard {
         }
     }
 
+    /// Commits a change at the next position, and renews the lease.
     pub(in crate::postgres) fn commit(&self, change: &Change<'_>) -> Result<(), Ended> {
         let mut keys = Vec::new();
         let mut values = Vec::new();
@@ -194,24 +229,10 @@ impl Shard {
             }
         }
 
-        let sealed = |column, plain: &[u8]| {
-            self.database
-                .secret
-                .seal(column, &self.number.to_string(), plain)
-        };
-        let vault = change.vault.map(|vault| sealed("vault", vault));
+        let vault = change.vault.map(|vault| self.seal_column("vault", vault));
         let state = change.state.map(State::as_str);
         let writer = &mut *lock(&self.writer);
-        let notice = {
-            let mut known = self.known();
-            let is_new = !std::mem::replace(&mut known.is_notice_sent, true);
-            is_new.then(|| {
-                sealed(
-                    "notice",
-                    &serde_json::to_vec(&known.notice).expect("it is plain data"),
-                )
-            })
-        };
+        let notice = self.take_unsent_notice();
         let shard = i32::from(self.number);
         let next = writer.position + 1;
         let parameters: Parameters<'_> = &[
@@ -220,19 +241,38 @@ impl Shard {
 
         // The lease counts from the first attempt. A standby may have seen this position stand
         // still since then.
-        let began = (Instant::now(), SystemTime::now());
+        let began = DualInstant::now();
         self.send_fenced(
             &mut writer.session,
             (&writer.id, writer.position),
             schema::COMMIT,
             parameters,
         )?;
+
         writer.position = next;
         self.calls.commits.fetch_add(1, Ordering::Relaxed);
         let mut known = self.known();
         known.marks.raise(self.number, next);
         known.renewed = Some(began);
         Ok(())
+    }
+
+    /// The sealed notice, if it has changed since the last commit.
+    fn take_unsent_notice(&self) -> Option<Vec<u8>> {
+        let mut known = self.known();
+        if known.is_notice_sent {
+            return None;
+        }
+
+        known.is_notice_sent = true;
+        let json = serde_json::to_vec(&known.notice).expect("it is plain data");
+        Some(self.seal_column("notice", &json))
+    }
+
+    fn seal_column(&self, column: &str, plain: &[u8]) -> Vec<u8> {
+        self.database
+            .secret
+            .seal(column, &self.number.to_string(), plain)
     }
 
     /// Up to `limit` rows from `start` to before `end`.
@@ -242,33 +282,8 @@ impl Shard {
         end: &[u8],
         limit: usize,
     ) -> Result<Found, Ended> {
-        let Writer {
-            session,
-            id,
-            position,
-        } = &mut *lock(&self.writer);
-        let shard = i32::from(self.number);
-        let limit = i64::try_from(limit).unwrap_or(i64::MAX);
-        let parameters: Parameters<'_> = &[&shard, id, position, &start, &end, &limit];
-        let row = self.send_fenced(session, (id, *position), schema::READ, parameters)?;
-        self.calls.reads.fetch_add(1, Ordering::Relaxed);
-
-        let found = || -> Result<Found, tokio_postgres::Error> {
-            let column = |at| {
-                row.try_get::<_, Option<Vec<Vec<u8>>>>(at)
-                    .map(Option::unwrap_or_default)
-            };
-            let mut rows = Vec::from_iter(column(0)?.into_iter().zip(column(1)?));
-
-            // SQL promises no order within an aggregate.
-            rows.sort_by(|one, other| one.0.cmp(&other.0));
-            Ok(Found {
-                rows,
-                before: row.try_get(2)?,
-                after: row.try_get(3)?,
-            })
-        };
-        found().map_err(|_| self.end(Ended::Damaged("table")))
+        let answer = self.query_range(schema::READ, start, end, limit)?;
+        Found::from_answer(&answer).map_err(|_| self.end(Ended::Damaged("table")))
     }
 
     /// How many rows lie from `start` to before `end`. It stops at `limit`.
@@ -278,6 +293,22 @@ impl Shard {
         end: &[u8],
         limit: usize,
     ) -> Result<usize, Ended> {
+        let answer = self.query_range(schema::COUNT_RANGE, start, end, limit)?;
+        let count = answer
+            .try_get::<_, i64>(0)
+            .ok()
+            .and_then(|count| usize::try_from(count).ok());
+        count.ok_or_else(|| self.end(Ended::Damaged("table")))
+    }
+
+    /// Sends [`schema::READ`] or [`schema::COUNT_RANGE`], which take the same parameters.
+    fn query_range(
+        &self,
+        sql: &'static str,
+        start: &[u8],
+        end: &[u8],
+        limit: usize,
+    ) -> Result<tokio_postgres::Row, Ended> {
         let Writer {
             session,
             id,
@@ -286,13 +317,10 @@ impl Shard {
         let shard = i32::from(self.number);
         let limit = i64::try_from(limit).unwrap_or(i64::MAX);
         let parameters: Parameters<'_> = &[&shard, id, position, &start, &end, &limit];
-        let row = self.send_fenced(session, (id, *position), schema::COUNT_RANGE, parameters)?;
+
+        let answer = self.send_fenced(session, (id, *position), sql, parameters)?;
         self.calls.reads.fetch_add(1, Ordering::Relaxed);
-        let count = row
-            .try_get::<_, i64>(0)
-            .ok()
-            .and_then(|count| usize::try_from(count).ok());
-        count.ok_or_else(|| self.end(Ended::Damaged("table")))
+        Ok(answer)
     }
 
     /// The first few rows of each range.
@@ -308,7 +336,8 @@ impl Shard {
         Fetch::new(ranges, &row).map_err(|_| self.end(Ended::Damaged("table")))
     }
 
-    /// The same on another thread and connection. It tries once, and sends nothing if that fails.
+    /// Like [`Self::read_ranges`], but on another thread and connection. It tries once, and the
+    /// receiver gets nothing if that fails.
     ///
     /// The rows are those of the last commit, so the caller must receive or drop them before it
     /// changes any. Heartbeats may move the position meanwhile.
@@ -322,6 +351,7 @@ impl Shard {
             let writer = lock(&self.writer);
             (writer.id.clone(), writer.position)
         };
+
         let read = move || {
             // Threads must not pile up behind a connection that hangs.
             let mut session = shard.looking.try_lock().ok()?;
@@ -340,14 +370,10 @@ impl Shard {
         receiver
     }
 
-    /// Hands `send` the parameters of [`schema::READ_RANGES`].
+    /// Calls `send` with the parameters of [`schema::READ_RANGES`].
     fn with_ranges<T>(
         &self,
-        Ranges {
-            starts,
-            ends,
-            limits,
-        }: &Ranges,
+        ranges: &Ranges,
         id: &str,
         positions: RangeInclusive<i64>,
         send: impl FnOnce(Parameters<'_>) -> T,
@@ -355,11 +381,11 @@ impl Shard {
         let shard = i32::from(self.number);
         let (first, last) = positions.into_inner();
         // The row beyond the last one tells whether there are more.
-        let limits = Vec::from_iter(
-            limits
-                .iter()
-                .map(|limit| i64::try_from(limit + 1).unwrap_or(i64::MAX)),
-        );
+        let limits: Vec<i64> = ranges
+            .limits
+            .iter()
+            .map(|limit| i64::try_from(limit + 1).unwrap_or(i64::MAX))
+            .collect();
         let value_max_bytes = i32::from(Fetch::VALUE_MAX_BYTES);
         self.calls.reads.fetch_add(1, Ordering::Relaxed);
 
@@ -367,8 +393,8 @@ impl Shard {
             &shard,
             &id,
             &first,
-            starts,
-            ends,
+            &ranges.starts,
+            &ranges.ends,
             &limits,
             &value_max_bytes,
             &last,
@@ -388,46 +414,55 @@ impl Shard {
                 return Ok(row);
             }
 
-            let ended = match self.look_at_own() {
-                Err(DatabaseError::Damaged(what)) => Some(Ended::Damaged(what)),
-                Err(_) => None,
-                Ok(None) => Some(Ended::WentBack),
-                Ok(Some((row, _))) => match (row.state, &row.writer) {
-                    // The answer came from a former leader.
-                    (_, Some(writer)) if writer == id && row.position == position => None,
-                    (State::WentBack | State::Restoring, _) => Some(Ended::WentBack),
-                    (State::Ready | State::Filling, _) => Some(Ended::Fenced),
-                },
-            };
-
-            match ended {
-                Some(ended) => return Err(self.end(ended)),
-                None => session.close(),
+            if let Some(ended) = self.explain_fence(id, position) {
+                return Err(self.end(ended));
             }
+            session.close();
             self.pause()?;
         }
     }
 
+    /// Finds out why a statement of this writer returned no row. `None` means that it should be
+    /// sent again.
+    fn explain_fence(&self, id: &str, position: i64) -> Option<Ended> {
+        let row = match self.look_at_own() {
+            Ok(Some((row, _))) => row,
+            Ok(None) => return Some(Ended::WentBack),
+            Err(DatabaseError::Damaged(column)) => return Some(Ended::Damaged(column)),
+            Err(_) => return None,
+        };
+
+        // If nothing has changed, the answer came from a former leader.
+        if row.writer.as_deref() == Some(id) && row.position == position {
+            return None;
+        }
+        match row.state {
+            State::WentBack | State::Restoring => Some(Ended::WentBack),
+            State::Ready | State::Filling => Some(Ended::Fenced),
+        }
+    }
+
+    /// Sends a statement again and again, until the database answers or the node gives up.
     fn send(
         &self,
         session: &mut Session,
         sql: &'static str,
         parameters: Parameters<'_>,
     ) -> Result<Vec<tokio_postgres::Row>, Ended> {
-        let mut is_again = false;
+        let mut is_retry = false;
         loop {
-            self.ended().map_or(Ok(()), Err)?;
+            self.require_not_ended()?;
             match session.query(sql, parameters) {
                 Ok(rows) => {
-                    if is_again {
+                    if is_retry {
                         tracing::info!("the store's database answers again");
                     }
                     return Ok(rows);
                 }
-                Err(fault) if ["XX001", "XX002"].contains(&fault.sqlstate()) => {
+                Err(fault) if CORRUPTION_SQLSTATES.contains(&fault.sqlstate()) => {
                     return Err(self.end(Ended::Damaged("table")));
                 }
-                Err(_) if is_again => self.pause()?,
+                Err(_) if is_retry => self.pause()?,
                 Err(fault) => {
                     tracing::warn!(
                         fault = fault.word(),
@@ -437,7 +472,7 @@ impl Shard {
                 }
             }
 
-            is_again = true;
+            is_retry = true;
             self.calls.retries.fetch_add(1, Ordering::Relaxed);
         }
     }

@@ -40,9 +40,9 @@ impl TableMaps {
         map: Option<TableMap>,
         import: Option<&str>,
     ) -> io::Result<()> {
-        Self::change(home, |all| {
+        Self::change(home, |stored| {
             if let Some(map) = map {
-                all.maps.insert(
+                stored.maps.insert(
                     shape.to_owned(),
                     TableMap {
                         signs: map.signs,
@@ -52,7 +52,7 @@ impl TableMaps {
 
                 // The next file may have more lines above its header.
                 let header = map.header.filter(|line| *line == 0);
-                all.maps.insert(
+                stored.maps.insert(
                     layout(shape).to_owned(),
                     TableMap {
                         signs: None,
@@ -62,7 +62,7 @@ impl TableMaps {
                 );
             }
 
-            let imports = all.imports.entry(layout(shape).to_owned()).or_default();
+            let imports = stored.imports.entry(layout(shape).to_owned()).or_default();
             if let Some(import) =
                 import.filter(|import| imports.iter().all(|known| known != import))
             {
@@ -85,20 +85,21 @@ impl TableMaps {
         })
     }
 
+    /// Loads the maps, applies `change`, and writes them back if they differ.
     fn change(home: &Path, change: impl FnOnce(&mut Self)) -> io::Result<()> {
         static ONE_AT_A_TIME: Mutex<()> = Mutex::new(());
-        let _turn = ONE_AT_A_TIME.lock().unwrap_or_else(PoisonError::into_inner);
+        let _guard = ONE_AT_A_TIME.lock().unwrap_or_else(PoisonError::into_inner);
         let before = Self::load(home);
-        let mut all = before.clone();
-        change(&mut all);
-        if all == before {
+        let mut changed = before.clone();
+        change(&mut changed);
+        if changed == before {
             return Ok(());
         }
 
-        let mut keys = toml::Table::try_from(&all.maps).map_err(io::Error::other)?;
+        let mut keys = toml::Table::try_from(&changed.maps).map_err(io::Error::other)?;
         keys.insert(
             IMPORTS.to_owned(),
-            toml::Value::try_from(&all.imports).map_err(io::Error::other)?,
+            toml::Value::try_from(&changed.imports).map_err(io::Error::other)?,
         );
         replace_file(&home.join(FILE), keys.to_string().as_bytes())
     }

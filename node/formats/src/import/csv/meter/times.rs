@@ -13,7 +13,7 @@ use crate::{
         cell_parsing::{instant, without_hour},
         csv::{
             columns::{Column, Columns},
-            table::Table,
+            map::TableMap,
         },
         words::WORDS,
     },
@@ -29,25 +29,27 @@ struct When {
     clock: Option<usize>,
 }
 
-pub(super) struct Times {
+/// Where a table has the start and the end of its intervals, and how they are written.
+pub(in crate::import::csv) struct Times {
     start: When,
     end: Option<When>,
-    /// The table gives only the end of each interval.
-    pub(super) is_start_the_end: bool,
-    /// Hours are given by their number, and the first of a day has this one.
+    /// Whether the table gives only the end of each interval, which `start` then holds.
+    pub(in crate::import::csv) has_only_ends: bool,
+    /// The number of a day's first hour, where hours are given by their number.
     first_hour: i64,
     zone: TimeZone,
 }
 
-pub(super) struct Span {
-    pub(super) from: Timestamp,
-    pub(super) to: Option<Timestamp>,
-    pub(super) date: Option<Date>,
-    pub(super) has_time: bool,
+/// The time that one row covers.
+pub(in crate::import::csv) struct Span {
+    pub(in crate::import::csv) from: Timestamp,
+    pub(in crate::import::csv) to: Option<Timestamp>,
+    pub(in crate::import::csv) date: Option<Date>,
+    pub(in crate::import::csv) has_time: bool,
 }
 
 /// Whether a text is a time of day, or a range of two.
-pub(super) fn is_clock(text: &str) -> bool {
+pub(in crate::import::csv) fn is_clock(text: &str) -> bool {
     clock(text.split(['-', '–']).next().unwrap_or_default()).is_some()
 }
 
@@ -87,21 +89,20 @@ fn unix_time(text: &str) -> Option<Timestamp> {
 impl Times {
     /// Finds the columns, and types those of days so that the order of their parts is decided with
     /// the table's.
-    pub(super) fn find(table: &mut Table<'_>) -> Option<Self> {
-        let columns = &table.columns;
+    pub(in crate::import::csv) fn find(
+        columns: &mut Columns,
+        sample: &[StringRecord],
+        map: &TableMap,
+        zone_name: Option<&str>,
+    ) -> Option<Self> {
         let words = &WORDS.meters;
         let most_are = |index: usize, fits: &dyn Fn(&str) -> bool| {
-            table
-                .sample
-                .iter()
-                .filter(|row| row.get(index).is_some_and(fits))
-                .count()
-                * 2
-                > table.sample.len()
+            let fitting = sample.iter().filter(|row| row.get(index).is_some_and(fits));
+            fitting.count() * 2 > sample.len()
         };
 
         let is_day = |index: &usize| {
-            let column = &columns.0[*index];
+            let column = &columns[*index];
             let is_unix = ["time", "date", "epoch", "start", "end"]
                 .iter()
                 .any(|word| column.plain.contains(word));
@@ -112,38 +113,36 @@ impl Times {
         let is_hour = |cell: &str| cell.trim().parse::<u8>().is_ok_and(|hour| hour <= 25);
         let is_time = |index: &usize| {
             most_are(*index, &is_clock)
-                || words.hour.are_in(&columns.0[*index].plain) && most_are(*index, &is_hour)
+                || words.hour.are_in(&columns[*index].plain) && most_are(*index, &is_hour)
         };
         let is_end = |index: &usize| {
-            words.end.are_in(&columns.0[*index].plain)
-                && !words.start.are_in(&columns.0[*index].plain)
+            words.end.are_in(&columns[*index].plain) && !words.start.are_in(&columns[*index].plain)
         };
+
         let (end_days, days): (Vec<_>, Vec<_>) =
-            (0..columns.0.len()).filter(is_day).partition(is_end);
+            (0..columns.len()).filter(is_day).partition(is_end);
         let (end_clocks, clocks): (Vec<_>, Vec<_>) =
-            (0..columns.0.len()).filter(is_time).partition(is_end);
-        let said = ["from", "date"]
+            (0..columns.len()).filter(is_time).partition(is_end);
+        let mapped = ["from", "date"]
             .iter()
-            .filter(|field| table.map.has_column(field))
+            .filter(|field| map.has_column(field))
             .find_map(|field| columns.of(field));
         let has_hours = |index: &usize| most_are(*index, &|cell| without_hour(cell).1);
 
         let best = days.iter().copied().min_by_key(|index| {
             (
-                !words.start.are_in(&columns.0[*index].plain),
+                !words.start.are_in(&columns[*index].plain),
                 !has_hours(index),
                 columns.of("date") != Some(*index),
             )
         });
-        let day = said
-            .filter(|said| !is_time(said))
+        let day = mapped
+            .filter(|index| !is_time(index))
             .or(best)
             .or(end_days.first().copied())?;
-        let needs_clock = !has_hours(&day)
-            || table
-                .sample
-                .iter()
-                .all(|row| row.get(day).is_some_and(|cell| cell.contains("00:00")));
+        let is_at_midnight =
+            |row: &StringRecord| row.get(day).is_some_and(|cell| cell.contains("00:00"));
+        let needs_clock = !has_hours(&day) || sample.iter().all(is_at_midnight);
 
         let start = When {
             day,
@@ -159,11 +158,11 @@ impl Times {
             clock: end_clocks.first().copied(),
         };
         let has_end = end.day != day || end.clock.is_some();
-        let lacks_start =
-            is_end(&day) || end.day == day && has_end && start.clock.is_none() && !has_hours(&day);
+        let has_only_end_clock =
+            end.day == day && has_end && start.clock.is_none() && !has_hours(&day);
+        let lacks_start = is_end(&day) || has_only_end_clock;
         let counts_from_one = start.clock.is_some_and(|hour| {
-            table
-                .sample
+            sample
                 .iter()
                 .all(|row| row.get(hour).map(str::trim) != Some("0"))
         });
@@ -174,8 +173,8 @@ impl Times {
                 .split('_')
                 .any(|word| ["utc", "gmt"].contains(&word))
         };
-        let zone = match table.hints.zone {
-            Some(name) if !is_utc(&columns.0[day]) => time_text::zone(name),
+        let zone = match zone_name {
+            Some(name) if !is_utc(&columns[day]) => time_text::zone(name),
             _ => None,
         };
 
@@ -186,72 +185,72 @@ impl Times {
             } else {
                 None
             },
-            is_start_the_end: lacks_start,
+            has_only_ends: lacks_start,
             first_hour: counts_from_one.into(),
             zone: zone.unwrap_or(TimeZone::UTC),
         };
 
         for index in [day, end.day] {
-            table.columns.0[index].value_type = Some(Type::Date);
+            columns[index].value_type = Some(Type::Date);
         }
         Some(times)
     }
 
-    pub(super) fn takes(&self, column: usize) -> bool {
+    /// Whether a column holds a part of the start or the end.
+    pub(in crate::import::csv) fn includes(&self, column: usize) -> bool {
         [self.start]
             .iter()
             .chain(&self.end)
             .any(|when| when.day == column || when.clock == Some(column))
     }
 
-    pub(super) fn start_columns(&self) -> impl Iterator<Item = usize> {
+    pub(in crate::import::csv) fn start_columns(&self) -> impl Iterator<Item = usize> {
         [self.start.day].into_iter().chain(self.start.clock)
     }
 
-    pub(super) fn day(&self, at: Timestamp) -> Date {
+    pub(in crate::import::csv) fn local_date(&self, at: Timestamp) -> Date {
         self.zone.to_datetime(at).date()
     }
 
     /// Whether the clock shows this time twice, because it goes back an hour later.
-    pub(super) fn comes_twice(&self, at: Timestamp) -> bool {
+    pub(in crate::import::csv) fn occurs_twice(&self, at: Timestamp) -> bool {
         self.zone
             .to_ambiguous_timestamp(self.zone.to_datetime(at))
             .is_ambiguous()
     }
 
-    pub(super) fn of(&self, columns: &Columns, cells: &StringRecord) -> Option<Span> {
+    /// Reads the time that a row covers.
+    pub(in crate::import::csv) fn read_span(
+        &self,
+        columns: &Columns,
+        cells: &StringRecord,
+    ) -> Option<Span> {
         let mut span = self.read(self.start, columns, cells)?;
-        if let Some(mut to) = self
-            .end
-            .and_then(|end| self.read(end, columns, cells))
-            .map(|end| end.from)
-            .or(span.to)
-        {
-            let length = to.duration_since(span.from);
-            // An end may be the last minute or second of its interval, or the midnight of its own
-            // day.
-            to = to
-                .checked_add(match length.as_secs() {
-                    ..=0 if span.has_time
-                        && span.date.is_some()
-                        && length > -SignedDuration::from_hours(1) =>
-                    {
-                        SignedDuration::from_hours(1)
-                    }
-                    ..=0 if span.date.is_some() => DAY,
-                    seconds if seconds % 60 == 59 => SignedDuration::from_secs(1),
-                    seconds if seconds % 300 == 240 => SignedDuration::from_mins(1),
-                    _ => SignedDuration::ZERO,
-                })
-                .ok()?;
-            span.to = Some(to).filter(|to| *to > span.from);
-        }
+        let end = self.end.and_then(|end| self.read(end, columns, cells));
+        let Some(written_end) = end.map(|end| end.from).or(span.to) else {
+            return Some(span);
+        };
+
+        // An end may be the last minute or second of its interval, or the midnight of its own day.
+        let hour = SignedDuration::from_hours(1);
+        let length = written_end.duration_since(span.from);
+        let correction = match length.as_secs() {
+            ..=0 if span.has_time && span.date.is_some() && length > -hour => hour,
+            ..=0 if span.date.is_some() => DAY,
+            seconds if seconds % 60 == 59 => SignedDuration::from_secs(1),
+            seconds if seconds % 300 == 240 => SignedDuration::from_mins(1),
+            _ => SignedDuration::ZERO,
+        };
+        let to = written_end.checked_add(correction).ok()?;
+        span.to = (to > span.from).then_some(to);
         Some(span)
     }
 
+    /// Reads a day and its time. The result has an end only if the cell gives a range or an hour's
+    /// number.
     fn read(&self, when: When, columns: &Columns, cells: &StringRecord) -> Option<Span> {
         let cell = cells.get(when.day)?.trim();
-        let column = &columns.0[when.day];
+        let column = &columns[when.day];
         let exact = instant(cell)
             .and_then(|at| at.to_string().parse().ok())
             .or_else(|| cell.parse().ok());
@@ -261,7 +260,7 @@ impl Times {
             // A table's own column of days decides, whatever the person's clock showed then.
             let day = columns
                 .of("date")
-                .and_then(|day| columns.0[day].date(cells.get(day)?, Some(20)));
+                .and_then(|day| columns[day].date(cells.get(day)?, Some(20)));
             return Some(Span {
                 from,
                 to: None,
@@ -276,13 +275,9 @@ impl Times {
             None => cell[without_hour(cell).0.len()..].trim_start_matches(['T', ',', ' ']),
         };
         let at = |since_midnight| {
-            self.zone
-                .to_timestamp(
-                    date.to_datetime(Time::midnight())
-                        .checked_add(since_midnight)
-                        .ok()?,
-                )
-                .ok()
+            let midnight = date.to_datetime(Time::midnight());
+            let local = midnight.checked_add(since_midnight).ok()?;
+            self.zone.to_timestamp(local).ok()
         };
 
         if let Ok(hour) = written.trim().parse::<u8>() {
@@ -307,7 +302,7 @@ impl Times {
         Some(Span {
             from,
             to: end.and_then(at),
-            date: Some(self.day(from)),
+            date: Some(self.local_date(from)),
             has_time: start.is_some(),
         })
     }

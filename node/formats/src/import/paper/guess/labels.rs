@@ -43,7 +43,7 @@ pub(super) enum Role {
     Buyer,
 }
 
-/// The entries in a text with their places, from left to right.
+/// The entries in a text with their byte ranges, from left to right. The longest entry wins.
 pub(super) fn find(text: &str) -> Vec<(Role, Range<usize>)> {
     let words = words(text);
     let mut found = Vec::new();
@@ -53,12 +53,21 @@ pub(super) fn find(text: &str) -> Vec<(Role, Range<usize>)> {
         let mut longest = None;
         for (last, (word, _)) in words.iter().enumerate().skip(first).take(WORDS_MAX) {
             joined.push_str(word);
-            longest = ROLES.get(&joined).map(|role| (*role, last)).or(longest);
+            if let Some(role) = ROLES.get(&joined) {
+                longest = Some((*role, last));
+            }
         }
-        longest =
-            longest.or_else(|| is_compound_bill(&words[first].0).then_some((Role::Bill, first)));
-        found.extend(longest.map(|(role, last)| (role, words[first].1.start..words[last].1.end)));
-        first = longest.map_or(first, |(_, last)| last) + 1;
+
+        let (first_word, first_range) = &words[first];
+        if longest.is_none() && is_compound_bill(first_word) {
+            longest = Some((Role::Bill, first));
+        }
+        if let Some((role, last)) = longest {
+            let (_, last_range) = &words[last];
+            found.push((role, first_range.start..last_range.end));
+            first = last;
+        }
+        first += 1;
     }
     found
 }
@@ -72,7 +81,7 @@ fn is_compound_bill(word: &str) -> bool {
 /// The runs of letters and those of digits, in small letters without accents.
 pub(super) fn words(text: &str) -> Vec<(String, Range<usize>)> {
     let mut words: Vec<(String, Range<usize>)> = Vec::new();
-    for (at, letter) in text
+    for (start, letter) in text
         .char_indices()
         .filter(|(_, letter)| letter.is_alphanumeric())
     {
@@ -80,15 +89,16 @@ pub(super) fn words(text: &str) -> Vec<(String, Range<usize>)> {
             .to_lowercase()
             .nfkd()
             .filter(|part| !is_combining_mark(*part));
-        let end = at + letter.len_utf8();
+        let end = start + letter.len_utf8();
         match words.last_mut() {
-            Some((word, place))
-                if place.end == at && word.ends_with(char::is_numeric) == letter.is_numeric() =>
+            Some((word, range))
+                if range.end == start
+                    && word.ends_with(char::is_numeric) == letter.is_numeric() =>
             {
                 word.extend(folded);
-                place.end = end;
+                range.end = end;
             }
-            _ => words.push((folded.collect(), at..end)),
+            _ => words.push((folded.collect(), start..end)),
         }
     }
     words

@@ -14,22 +14,23 @@ use super::{
 use crate::import::paper::{Category, Reading, Subtype, rows};
 
 // The words are in lower case without accents. One that ends with `*` is the beginning of a word.
-const ADVERTISING: &str = "beat buy shop profit* save saving* cut reduce lower win off discount* deal* sale \
-    economis* reduis* baisse* gagne* offert* promo* remise* spar* senk* rabatt* gewinn* bespaar* korting* \
-    ahorr* risparmi*";
+const ADVERTISING: &str = "beat buy shop profit* save saving* cut reduce lower win off discount* \
+    deal* sale economis* reduis* baisse* gagne* offert* promo* remise* spar* senk* rabatt* \
+    gewinn* bespaar* korting* ahorr* risparmi*";
 const OWNERS: &str = "your our votre notre ihre unsere deine uw je onze su tu tua vostra";
 const OVERDUE: &str =
     "overdue unpaid reminder impaye* relance rappel uberfallig mahnung herinnering";
 const PAID: &str = "receipt paid received recu quittung bezahlt erhalten ontvangen recibo ricevuta";
 const AMOUNTS: &str = "amount montant betrag bedrag importe importo";
-const PRICES: &str = "price* pricing rate rates fee fees premium tariff* prix tarif* cotisation* mensualite* preis* \
-    beitrag* abschlag* prijs prijz* tarief tarieven precio* prezz*";
+const PRICES: &str = "price* pricing rate rates fee fees premium tariff* prix tarif* cotisation* \
+    mensualite* preis* beitrag* abschlag* prijs prijz* tarief tarieven precio* prezz*";
 const CONTRACTS: &str =
     "plan subscription membership contract abonnement offre forfait contrat abo vertrag";
-const RISES: &str = "increas* rise rises rising raising up hausse* augment* erhoh* preiserhoh* beitragserhoh* steig* \
-    verhog* prijsverhog* stijg* aument* subida sube";
-const CHANGES: &str = "chang* updat* adjust* evolu* modifi* jour revis* revaloris* passe* nouveau* anpass* \
-    preisanpass* beitragsanpass* ander* preisander* wijzig* prijswijzig* cambi* actualiz* aggiorn*";
+const RISES: &str = "increas* rise rises rising raising up hausse* augment* erhoh* preiserhoh* \
+    beitragserhoh* steig* verhog* prijsverhog* stijg* aument* subida sube";
+const CHANGES: &str = "chang* updat* adjust* evolu* modifi* jour revis* revaloris* passe* \
+    nouveau* anpass* preisanpass* beitragsanpass* ander* preisander* wijzig* prijswijzig* cambi* \
+    actualiz* aggiorn*";
 /// How many words may stand between "bill" and its amount.
 const BETWEEN_MAX: usize = 14;
 
@@ -46,48 +47,33 @@ pub fn is_about_money(subject: &str) -> bool {
 )]
 pub(in crate::import::paper) fn reading(subject: &str, text: &str) -> Reading {
     let text = format!("{}\n\n{}", without_links(subject), without_links(text));
-    let is_announced = is_about_a_price(subject);
-    if let Some(notice) = price_notice(subject, &text)
-        .filter(|it| is_announced || it.former_amount.is_some() && has(&text, PRICES))
-    {
-        return Reading { text, ..notice };
+    if let Some(notice) = price_notice(subject, &text) {
+        let names_both_prices = notice.former_amount.is_some() && has(&text, PRICES);
+        if is_about_a_price(subject) || names_both_prices {
+            return Reading { text, ..notice };
+        }
     }
 
-    let is_hers = |sentence: &String| {
-        let mut bills = labels::find(sentence)
-            .into_iter()
-            .filter(|(role, _)| matches!(role, Role::Bill | Role::Reference | Role::Issued));
-        bills.any(|(_, place)| {
-            has(
-                &sentence[..place.start]
-                    .split_whitespace()
-                    .rev()
-                    .take(2)
-                    .join(" "),
-                OWNERS,
-            )
-        }) && billed(sentence).is_some()
-    };
-
-    let hers = if has(subject, ADVERTISING) {
+    let bill_sentence = if has(subject, ADVERTISING) {
         None
     } else {
-        sentences(&text).find(is_hers)
+        sentences(&text).find(|sentence| names_readers_bill(sentence))
     };
-    let Some(category) = category(subject).or(hers.as_ref().map(|_| Category::Bill)) else {
-        return Reading::default();
+    let category = match category(subject) {
+        Some(category) => category,
+        None if bill_sentence.is_some() => Category::Bill,
+        None => return Reading::default(),
     };
 
     let rows = rows::of_text(&text);
     let sheet = Sheet::of(&rows);
-    let is_paid = has(subject, PAID) && !has(subject, "invoice bill facture rechnung factuur")
-        || has(subject, "payment paiement zahlung betaling") && has(subject, PAID);
-    let Some(total) = hers
+    let is_paid = is_receipt(subject);
+    let total = bill_sentence
         .as_deref()
         .and_then(billed)
         .or_else(|| billed(&text))
-        .or_else(|| sheet.total())
-    else {
+        .or_else(|| sheet.total());
+    let Some(total) = total else {
         return Reading {
             subtype: (!is_paid).then_some(Subtype::Unread),
             text,
@@ -95,83 +81,100 @@ pub(in crate::import::paper) fn reading(subject: &str, text: &str) -> Reading {
         };
     };
 
-    let debited = sentences(&text).find_map(|sentence| {
-        let (_, place) = labels::find(&sentence)
-            .into_iter()
-            .find(|(role, _)| *role == Role::Collected)?;
-        // The day may stand before the verb, but so may that of the bill.
-        Some(
-            [
-                sentence[place.end..].to_owned(),
-                sentence[..place.start]
-                    .rsplit(['€', '£', '$'])
-                    .next()?
-                    .to_owned(),
-            ]
-            .join(" "),
-        )
-    });
     let mut reading = sheet.reading(category, total, text.clone());
     let is_month_first = reading.currency.as_deref() == Some("USD");
 
     // Any other day in a mail is more often that of the payment, and the mail has its own.
     reading.date = sheet.days(Role::Issued, is_month_first).next();
-    reading.due = sheet
-        .days(Role::Due, is_month_first)
-        .next()
-        .or_else(|| first_day(&debited?, is_month_first));
-    reading.payable = is_paid.then_some(Decimal::new(0, 0)).or(reading.payable);
-    let is_overdue =
-        has_role(subject, Role::Reminder) || hers.is_some_and(|sentence| has(&sentence, OVERDUE));
-    let subtype = (is_overdue && category == Category::Bill).then_some(Subtype::Reminder);
-    Reading {
-        subtype: subtype.or(reading.subtype).or(Some(Subtype::Announcement)),
-        ..reading
+    reading.due = sheet.days(Role::Due, is_month_first).next().or_else(|| {
+        let context = sentences(&text).find_map(|sentence| direct_debit_context(&sentence))?;
+        first_day(&context, is_month_first)
+    });
+    if is_paid {
+        reading.payable = Some(Decimal::new(0, 0));
     }
+
+    let is_overdue = has_role(subject, Role::Reminder)
+        || bill_sentence.is_some_and(|sentence| has(&sentence, OVERDUE));
+    if is_overdue && category == Category::Bill {
+        reading.subtype = Some(Subtype::Reminder);
+    }
+    reading.subtype.get_or_insert(Subtype::Announcement);
+    reading
+}
+
+/// Whether a sentence says "your bill" or the like, with an amount.
+fn names_readers_bill(sentence: &str) -> bool {
+    let follows_possessive = |start: usize| {
+        let two_before = sentence[..start].split_whitespace().rev().take(2).join(" ");
+        has(&two_before, OWNERS)
+    };
+    let names_bill = labels::find(sentence).into_iter().any(|(role, range)| {
+        matches!(role, Role::Bill | Role::Reference | Role::Issued)
+            && follows_possessive(range.start)
+    });
+    names_bill && billed(sentence).is_some()
+}
+
+/// Whether a subject confirms a payment, unlike "invoice received".
+fn is_receipt(subject: &str) -> bool {
+    let names_bill = has(subject, "invoice bill facture rechnung factuur");
+    let names_payment = has(subject, "payment paiement zahlung betaling");
+    has(subject, PAID) && (!names_bill || names_payment)
+}
+
+/// The parts of a sentence about a direct debit in which its day may stand, the likelier first.
+fn direct_debit_context(sentence: &str) -> Option<String> {
+    let (_, verb) = labels::find(sentence)
+        .into_iter()
+        .find(|(role, _)| *role == Role::Collected)?;
+    // The day may stand before the verb, but one before the amount is that of the bill.
+    let before = sentence[..verb.start].rsplit(['€', '£', '$']).next()?;
+    let after = &sentence[verb.end..];
+    Some(format!("{after} {before}"))
 }
 
 /// The first amount that closely follows a word for a bill, as in "your bill of €19.99".
 pub(super) fn billed(text: &str) -> Option<Money> {
     sentences(text)
         .filter(|sentence| !has(sentence, ADVERTISING))
-        .find_map(|sentence| {
-            let is_bill = |role| {
-                matches!(
-                    role,
-                    Role::Bill | Role::Reference | Role::Issued | Role::CreditNote
-                )
-            };
-            let label = labels::find(&sentence)
-                .into_iter()
-                .find(|(role, _)| is_bill(*role))
-                .map(|(_, place)| place.end);
+        .find_map(|sentence| amount_after_bill_word(&sentence))
+}
 
-            let word = || {
-                words(&sentence)
-                    .into_iter()
-                    .find(|(word, _)| has(word, AMOUNTS))
-                    .map(|(_, place)| place.end)
-            };
-            let near = sentence[label.or_else(word)?..]
-                .split_whitespace()
-                .take(BETWEEN_MAX + 2)
-                .join(" ");
-            prices(&near).into_iter().next()
-        })
+fn amount_after_bill_word(sentence: &str) -> Option<Money> {
+    let bill_label = labels::find(sentence).into_iter().find(|(role, _)| {
+        matches!(
+            role,
+            Role::Bill | Role::Reference | Role::Issued | Role::CreditNote
+        )
+    });
+    let range = match bill_label {
+        Some((_, range)) => range,
+        None => {
+            let (_, range) = words(sentence)
+                .into_iter()
+                .find(|(word, _)| has(word, AMOUNTS))?;
+            range
+        }
+    };
+
+    let following = sentence[range.end..]
+        .split_whitespace()
+        .take(BETWEEN_MAX + 2)
+        .join(" ");
+    prices(&following).into_iter().next()
 }
 
 /// The amounts that have a currency. The year in "4 Nov 2025 CAD 7.50" is none.
 fn prices(text: &str) -> Vec<Money> {
-    let mut rest = text.to_owned();
-    values::days(text)
-        .into_iter()
-        .rev()
-        .for_each(|day| rest.replace_range(day.place, ";"));
-    Vec::from_iter(
-        values::amounts(&rest)
-            .into_iter()
-            .filter(|money| money.currency.is_some()),
-    )
+    let mut without_dates = text.to_owned();
+    for day in values::days(text).into_iter().rev() {
+        without_dates.replace_range(day.place, ";");
+    }
+
+    let mut amounts = values::amounts(&without_dates);
+    amounts.retain(|money| money.currency.is_some());
+    amounts
 }
 
 fn category(subject: &str) -> Option<Category> {
@@ -179,20 +182,20 @@ fn category(subject: &str) -> Option<Category> {
         return None;
     }
 
-    let category = |(role, place): (Role, std::ops::Range<usize>)| match role {
+    let category_of = |(role, range): (Role, std::ops::Range<usize>)| match role {
         Role::CreditNote
-            if !subject[place.clone()].eq_ignore_ascii_case("avoir") || has(subject, "votre") =>
+            if !subject[range.clone()].eq_ignore_ascii_case("avoir") || has(subject, "votre") =>
         {
             Some(Category::CreditNote)
         }
-        Role::Reminder if VAGUE_REMINDERS.contains(&subject[place].to_lowercase().as_str()) => None,
+        Role::Reminder if VAGUE_REMINDERS.contains(&subject[range].to_lowercase().as_str()) => None,
         Role::Bill | Role::Reference | Role::Issued | Role::Reminder | Role::Correction => {
             Some(Category::Bill)
         }
         Role::Left => Some(Category::Bill),
         _ => None,
     };
-    labels::find(subject).into_iter().find_map(category)
+    labels::find(subject).into_iter().find_map(category_of)
 }
 
 fn is_about_a_price(subject: &str) -> bool {
@@ -202,73 +205,83 @@ fn is_about_a_price(subject: &str) -> bool {
 
 /// A price that goes up. Two amounts in one sentence are the old and the new one.
 fn price_notice(subject: &str, text: &str) -> Option<Reading> {
-    let is_telling = |sentence: &String| {
+    let announces_change = |sentence: &String| {
         has(sentence, RISES) || has(sentence, CHANGES) || has(sentence, "new will")
     };
-    let priced = |sentence: String| {
+    let mut priced = Vec::new();
+    for sentence in sentences(text).filter(announces_change) {
         let amounts = prices(&sentence);
-        (!amounts.is_empty() && !has(&sentence, ADVERTISING)).then_some((amounts, sentence))
-    };
-    let all = Vec::from_iter(sentences(text).filter(is_telling).filter_map(priced));
-    let size = |money: &Money| money.amount.millionths();
+        if !amounts.is_empty() && !has(&sentence, ADVERTISING) {
+            priced.push((amounts, sentence));
+        }
+    }
 
-    let (former, new) = match all
+    let best = priced
         .iter()
         .find(|(amounts, _)| amounts.len() > 1)
-        .or(all.first())
-    {
+        .or(priced.first());
+    let (former, new) = match best {
         Some((amounts, sentence)) if amounts.len() > 1 => {
-            // The new price comes first in "€12 instead of €10".
-            let is_turned = has(sentence, "instead lieu contre statt anstatt plaats")
-                || has(sentence, RISES) && size(&amounts[0]) > size(&amounts[1]);
-            let [former, new] = if is_turned {
-                [amounts[1], amounts[0]]
-            } else {
-                [amounts[0], amounts[1]]
-            };
-
-            // In "up by €3 to €22.99" the small amount is the difference.
-            let is_difference = size(&former).map(|size| size.saturating_mul(2)) < size(&new);
-            let before = match new.amount.plus(former.amount.negated()) {
-                Some(before) if is_difference => before,
-                _ => former.amount,
-            };
-            (size(&new) > size(&former)).then_some((
-                Some(Money {
-                    amount: before,
-                    ..former
-                }),
-                Some(new),
-            ))?
+            let (former, new) = former_and_new_price(sentence, amounts[0], amounts[1])?;
+            (Some(former), Some(new))
         }
         // In "up by €2" the amount is not the price.
         Some((amounts, sentence)) => {
             let is_difference = has(sentence, "by um met more plus")
-                || has(sentence, "augment* hausse") && !sentence.contains("à ");
+                || (has(sentence, "augment* hausse") && !sentence.contains("à "));
             (None, (!is_difference).then_some(amounts[0]))
         }
         None => (None, None),
     };
 
-    if former.is_none()
-        && !(has(text, PRICES)
+    let is_about_readers_price = || {
+        has(text, PRICES)
             && has(text, "your votre vos ihr ihre dein uw je su tu")
-            && (has(subject, PRICES) || has(text, RISES)))
-    {
+            && (has(subject, PRICES) || has(text, RISES))
+    };
+    if former.is_none() && !is_about_readers_price() {
         return None;
     }
 
     let currency = new.and_then(|new| values::currency_code(new.currency, text));
+    let is_month_first = currency == Some("USD");
+    let due = sentences(text)
+        .filter(announces_change)
+        .find_map(|sentence| first_day(&sentence, is_month_first));
     Some(Reading {
         subtype: Some(Subtype::PriceNotice),
         amount: new.map(|new| new.amount),
-        former_amount: former.map(|former| former.amount),
+        former_amount: former,
         currency: currency.map(str::to_owned),
-        due: sentences(text)
-            .filter(is_telling)
-            .find_map(|sentence| first_day(&sentence, currency == Some("USD"))),
+        due,
         ..Reading::default()
     })
+}
+
+/// Tells the former price from the new one, given the first two amounts of a sentence. Returns
+/// `None` unless the price goes up.
+fn former_and_new_price(sentence: &str, first: Money, second: Money) -> Option<(Decimal, Money)> {
+    let millionths = |money: Money| money.amount.millionths();
+
+    // The new price comes first in "€12 instead of €10".
+    let is_new_first = has(sentence, "instead lieu contre statt anstatt plaats")
+        || (has(sentence, RISES) && millionths(first) > millionths(second));
+    let (other, new) = if is_new_first {
+        (second, first)
+    } else {
+        (first, second)
+    };
+    if millionths(new) <= millionths(other) {
+        return None;
+    }
+
+    // In "up by €3 to €22.99" the small amount is the difference.
+    let is_difference = millionths(other).map(|size| size.saturating_mul(2)) < millionths(new);
+    let former = match new.amount.plus(other.amount.negated()) {
+        Some(former) if is_difference => former,
+        _ => other.amount,
+    };
+    Some((former, new))
 }
 
 /// The sentences of a text whose lines may be wrapped.
@@ -276,36 +289,35 @@ fn sentences(text: &str) -> impl Iterator<Item = String> {
     let paragraphs = text
         .split("\n\n")
         .map(|paragraph| paragraph.split_whitespace().join(" "));
-    paragraphs.flat_map(|paragraph| {
-        // A point that a small letter or a digit follows ends an abbreviation, or the day in a
-        // German date.
-        let ends = paragraph
-            .match_indices(['.', '!', '?'])
-            .map(|(at, _)| at + 1)
-            .filter(|end| {
-                let is_day = paragraph[..end - 1]
-                    .rsplit(' ')
-                    .next()
-                    .is_some_and(|word| word.parse::<u8>().is_ok());
-                !is_day
-                    && paragraph[*end..]
-                        .strip_prefix(' ')
-                        .is_some_and(|rest| rest.starts_with(char::is_uppercase))
-            });
-        let cuts = [0].into_iter().chain(ends).chain([paragraph.len()]);
-        Vec::from_iter(
-            cuts.tuple_windows()
-                .map(|(start, end)| paragraph[start..end].to_owned()),
-        )
-    })
+    paragraphs.flat_map(|paragraph| split_sentences(&paragraph))
 }
 
+fn split_sentences(paragraph: &str) -> Vec<String> {
+    let mut sentences = Vec::new();
+    let mut start = 0;
+    for (mark, _) in paragraph.match_indices(['.', '!', '?']) {
+        // A point that a small letter or a digit follows ends an abbreviation, and one after a
+        // number ends the day in a German date.
+        let last_word = paragraph[..mark].rsplit(' ').next().unwrap_or_default();
+        let end = mark + 1;
+        let rest = paragraph[end..].strip_prefix(' ').unwrap_or_default();
+        if last_word.parse::<u8>().is_err() && rest.starts_with(char::is_uppercase) {
+            sentences.push(paragraph[start..end].to_owned());
+            start = end;
+        }
+    }
+    sentences.push(paragraph[start..].to_owned());
+    sentences
+}
+
+/// Whether a text has one of the words of `list`, which blanks separate.
 fn has(text: &str, list: &str) -> bool {
     let is_listed = |word: &str| {
-        list.split_whitespace().any(|one| {
-            one.strip_suffix('*')
-                .map_or(one == word, |stem| word.starts_with(stem))
-        })
+        list.split_whitespace()
+            .any(|entry| match entry.strip_suffix('*') {
+                Some(stem) => word.starts_with(stem),
+                None => word == entry,
+            })
     };
     words(text).iter().any(|(word, _)| is_listed(word))
 }
@@ -314,7 +326,8 @@ fn has_role(text: &str, role: Role) -> bool {
     labels::find(text).iter().any(|(found, _)| *found == role)
 }
 
-/// A link in a mail about money is what a fraudster wants her to follow.
+/// Removes all links, since those in a mail about money are what a fraudster wants the reader to
+/// follow.
 fn without_links(text: &str) -> String {
     let is_link = |word: &&str| {
         let host = word.split_once('/').map_or("", |(host, _)| host);
@@ -331,7 +344,7 @@ fn without_links(text: &str) -> String {
             .join(" ")
     });
     lines
-        .dedup_by(|one, next| one.is_empty() && next.is_empty())
+        .dedup_by(|line, next| line.is_empty() && next.is_empty())
         .join("\n")
 }
 

@@ -18,7 +18,7 @@ pub(super) struct Money {
     pub(super) currency: Option<&'static str>,
 }
 
-/// A day as it is written.
+/// A date in a text, as it reads in either order of day and month.
 #[derive(Clone)]
 pub(super) struct Day {
     pub(super) place: Range<usize>,
@@ -30,10 +30,8 @@ pub(super) struct Day {
 pub(super) fn amounts(text: &str) -> Vec<Money> {
     let mut found = Vec::new();
     let mut from = 0;
-    while let Some(start) = text[from..]
-        .find(|letter: char| letter.is_ascii_digit())
-        .map(|at| from + at)
-    {
+    while let Some(offset) = text[from..].find(|letter: char| letter.is_ascii_digit()) {
+        let start = from + offset;
         from = start + number_bytes(&text[start..]);
         found.extend(money(&text[..start], &text[start..from], &text[from..]));
     }
@@ -61,19 +59,20 @@ fn number_bytes(text: &str) -> usize {
     end
 }
 
-fn money(before: &str, number: &str, behind: &str) -> Option<Money> {
-    let is_apart = |letter: char| {
+/// Parses a number as an amount, with the sign and the currency that stand before or after it.
+fn money(before: &str, number: &str, after: &str) -> Option<Money> {
+    let is_delimiter = |letter: char| {
         letter.is_whitespace() || letter.is_ascii_digit() || "():,*".contains(letter)
     };
     let unsigned = before.trim_end().trim_end_matches(MINUSES).trim_end();
     let sign = unsigned
-        .rsplit(|letter| is_apart(letter) || MINUSES.contains(&letter))
+        .rsplit(|letter| is_delimiter(letter) || MINUSES.contains(&letter))
         .next()
         .unwrap_or_default();
-    let unit = behind
+    let unit = after
         .trim_start_matches([',', '.', '-'])
         .trim_start()
-        .split(is_apart)
+        .split(is_delimiter)
         .next()
         .unwrap_or_default();
     if unit.starts_with('%') || measure(unit).is_some_and(|unit| !is_currency(unit)) {
@@ -92,15 +91,17 @@ fn money(before: &str, number: &str, behind: &str) -> Option<Money> {
     }
 
     // A dash that stands apart from the number and its currency is punctuation.
-    let is_negative = before.ends_with(MINUSES)
-        || leading.is_some()
-            && (unsigned != before.trim_end()
-                || unsigned[..unsigned.len() - sign.len()].ends_with(MINUSES));
-    let size = Decimal::parse(&format!("{}.{cents}", whole.concat()))?;
-    Some(Money {
-        amount: if is_negative { size.negated() } else { size },
-        currency,
-    })
+    let has_minus_at_symbol = || {
+        unsigned != before.trim_end() || unsigned[..unsigned.len() - sign.len()].ends_with(MINUSES)
+    };
+    let is_negative = before.ends_with(MINUSES) || (leading.is_some() && has_minus_at_symbol());
+    let magnitude = Decimal::parse(&format!("{}.{cents}", whole.concat()))?;
+    let amount = if is_negative {
+        magnitude.negated()
+    } else {
+        magnitude
+    };
+    Some(Money { amount, currency })
 }
 
 /// The code of a currency. Of those that share a sign, it is the one that the text names, or the
@@ -115,7 +116,7 @@ pub(super) fn currency_code(written: Option<&'static str>, text: &str) -> Option
     let written = written.or_else(|| {
         named
             .clone()
-            .find(|it| ["EUR", "GBP", "CHF", "USD", "$"].contains(it))
+            .find(|currency| ["EUR", "GBP", "CHF", "USD", "$"].contains(currency))
     })?;
     let code = named.find(|code| *code != written && WORDS.may_stand_for(written, code));
     code.or(Some(if written == "$" { "USD" } else { written }))
@@ -126,8 +127,16 @@ pub(super) fn days(text: &str) -> Vec<Day> {
     let mut words = words(text);
     words.retain(|(word, _)| !is_filler(word));
     let mut found: Vec<Day> = Vec::new();
-    for three in words.windows(3) {
-        let place = three[0].1.start..three[2].1.end;
+    for window in words.windows(3) {
+        let [
+            (first, first_range),
+            (second, second_range),
+            (third, third_range),
+        ] = window
+        else {
+            continue;
+        };
+        let place = first_range.start..third_range.end;
         if found
             .last()
             .is_some_and(|last| last.place.end > place.start)
@@ -135,48 +144,49 @@ pub(super) fn days(text: &str) -> Vec<Day> {
             continue;
         }
 
-        let [first, second, third] = [0, 1, 2].map(|at| three[at].0.as_str());
-        let marks = [0, 1].map(|at| text[three[at].1.end..three[at + 1].1.start].trim());
-        let is_marked = marks[0] == marks[1] && ["/", ".", "-"].contains(&marks[0]);
+        let mark = text[first_range.end..second_range.start].trim();
+        let second_mark = text[second_range.end..third_range.start].trim();
+        let is_marked = mark == second_mark && ["/", ".", "-"].contains(&mark);
 
         // Three numbers within a longer run are a phone number or a reference.
-        let goes_on = |rest: &str| rest.starts_with(|letter: char| letter.is_ascii_digit());
-        let is_alone = !text[place.end..]
-            .strip_prefix(marks[0])
-            .is_some_and(goes_on)
-            && !text[..place.start]
-                .strip_suffix(marks[0])
-                .is_some_and(|rest| rest.ends_with(char::is_numeric));
-        let named = |name: &str| {
-            name.starts_with(char::is_alphabetic)
-                .then(|| month(name))
-                .flatten()
+        let after = text[place.end..].strip_prefix(mark).unwrap_or_default();
+        let before = text[..place.start].strip_suffix(mark).unwrap_or_default();
+        let is_alone = !after.starts_with(|letter: char| letter.is_ascii_digit())
+            && !before.ends_with(char::is_numeric);
+        let named_month = |name: &str| {
+            if name.starts_with(char::is_alphabetic) {
+                month(name)
+            } else {
+                None
+            }
         };
         let both = |day| (day, day);
 
         let (day_first, month_first) = match (small(first), small(second)) {
-            (Some(one), Some(two)) if is_marked && is_alone => {
-                (date(third, two, one), date(third, one, two))
+            (Some(left), Some(right)) if is_marked && is_alone => {
+                (date(third, right, left), date(third, left, right))
             }
             (None, Some(month))
-                if is_marked && is_alone && first.len() == 4 && named(first).is_none() =>
+                if is_marked && is_alone && first.len() == 4 && named_month(first).is_none() =>
             {
                 both(small(third).and_then(|day| date(first, month, day)))
             }
             (Some(day), None) if third.len() == 4 || is_marked => {
-                both(named(second).and_then(|it| date(third, it, day)))
+                both(named_month(second).and_then(|number| date(third, number, day)))
             }
             (None, Some(day)) if third.len() == 4 => {
-                both(named(first).and_then(|month| date(third, month, day)))
+                both(named_month(first).and_then(|month| date(third, month, day)))
             }
             _ => continue,
         };
 
-        found.extend(day_first.or(month_first).map(|_| Day {
-            place,
-            day_first,
-            month_first,
-        }));
+        if day_first.is_some() || month_first.is_some() {
+            found.push(Day {
+                place,
+                day_first,
+                month_first,
+            });
+        }
     }
     found
 }
@@ -189,12 +199,14 @@ fn small(number: &str) -> Option<u8> {
 }
 
 fn date(year: &str, month: u8, day: u8) -> Option<Date> {
-    let year = year.parse::<i16>().ok().map(|number| {
-        if year.len() == 2 {
-            2000 + number
-        } else {
-            number
-        }
-    });
-    Date::new(year.filter(|year| (1990..2100).contains(year))?, month, day)
+    let number = year.parse::<i16>().ok()?;
+    let year = if year.len() == 2 {
+        2000 + number
+    } else {
+        number
+    };
+    if !(1990..2100).contains(&year) {
+        return None;
+    }
+    Date::new(year, month, day)
 }

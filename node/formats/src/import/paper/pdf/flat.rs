@@ -18,6 +18,7 @@ const KEPT: [&str; 16] = [
     "BT", "ET", "q", "Q", "cm", "Tc", "Tw", "Tz", "TL", "Ts", "Tm", "Td", "TD", "T*", "Tj", "TJ",
 ];
 
+/// Replaces a page's content and resources. Returns `None` if they can't be read.
 pub(super) fn flatten(document: &mut Document, page: ObjectId) -> Option<()> {
     let parents = iter::successors(document.get_dictionary(page).ok(), |node| {
         dictionary(document, node, b"Parent")
@@ -25,6 +26,7 @@ pub(super) fn flatten(document: &mut Document, page: ObjectId) -> Option<()> {
     let resources = parents
         .take(PDF_DEPTH_MAX)
         .find_map(|node| dictionary(document, node, b"Resources"))?;
+
     let mut flat = Flat {
         document,
         operations: Vec::new(),
@@ -32,6 +34,7 @@ pub(super) fn flatten(document: &mut Document, page: ObjectId) -> Option<()> {
         names: HashMap::new(),
     };
     flat.draw(&document.get_page_content(page).ok()?, resources, 0);
+
     let Flat {
         operations, fonts, ..
     } = flat;
@@ -39,6 +42,7 @@ pub(super) fn flatten(document: &mut Document, page: ObjectId) -> Option<()> {
         Dictionary::new(),
         Content { operations }.encode().ok()?,
     ));
+
     let page = document.get_dictionary_mut(page).ok()?;
     page.set("Contents", content);
     page.set(
@@ -75,18 +79,16 @@ impl<'d> Flat<'d> {
                     self.push("T*", Vec::new());
                     self.push("Tj", vec![text.clone()]);
                 }
-                (kept, _) if KEPT.contains(&kept) => self.push(kept, operands),
+                (other, _) if KEPT.contains(&other) => self.push(other, operands),
                 _ => {}
             }
         }
     }
 
+    /// Adds a font of `resources` to the flat page, and returns its name there.
     fn font(&mut self, resources: &'d Dictionary, name: &Object) -> Option<Object> {
-        let font = dictionary(
-            self.document,
-            dictionary(self.document, resources, b"Font")?,
-            name.as_name().ok()?,
-        )?;
+        let fonts = dictionary(self.document, resources, b"Font")?;
+        let font = dictionary(self.document, fonts, name.as_name().ok()?)?;
         let name = self.names.entry(ptr::from_ref(font)).or_insert_with(|| {
             let name = format!("F{}", self.fonts.len());
             self.fonts.set(name.as_str(), font.clone());
@@ -95,20 +97,19 @@ impl<'d> Flat<'d> {
         Some(Object::Name(name.clone().into_bytes()))
     }
 
+    /// Appends the content of a form XObject. Any other XObject, such as a picture, is left out.
     fn form(&mut self, resources: &'d Dictionary, name: &Object, depth: usize) -> Option<()> {
         let document = self.document;
         let form = dictionary(document, resources, b"XObject")?
             .get_deref(name.as_name().ok()?, document)
             .ok()?;
         let form = form.as_stream().ok()?;
-        form.dict
-            .get(b"Subtype")
-            .and_then(Object::as_name)
-            .ok()
-            .filter(|sort| *sort == b"Form")?;
+        if form.dict.get(b"Subtype").and_then(Object::as_name).ok()? != b"Form" {
+            return None;
+        }
         let content = form.get_plain_content().ok()?;
-        self.push("q", Vec::new());
 
+        self.push("q", Vec::new());
         if let Ok(matrix) = form
             .dict
             .get_deref(b"Matrix", document)
@@ -133,10 +134,10 @@ impl<'d> Flat<'d> {
 
 fn dictionary<'d>(
     document: &'d Document,
-    within: &'d Dictionary,
+    parent: &'d Dictionary,
     key: &[u8],
 ) -> Option<&'d Dictionary> {
-    within
+    parent
         .get_deref(key, document)
         .and_then(Object::as_dict)
         .ok()

@@ -1,0 +1,368 @@
+//! Builds the [`Books`] from the person's records.
+
+#[cfg(test)]
+mod tests;
+
+use std::{collections::BTreeSet, sync::OnceLock};
+
+use allod_formats::{
+    offer::HourRange,
+    payee::{self, means::Dealings},
+};
+use allod_protocol::{sharing::gift::SOURCE_PREFIX, step::command::ImportItem, wire::offer::Price};
+use jiff::{civil::Date, tz::TimeZone};
+use rust_decimal::Decimal;
+
+use crate::{
+    calendar::shifted,
+    categories::{CARD, FUTURE, OWN, REPAID},
+    contracts::{self, Contract},
+    corrections::{self, Correction, Corrections},
+    derived,
+    movement::{Movement, Movements, Role},
+    owner::Owner,
+    payment::Payment,
+    readings::{self, Reading, Usage},
+    refunds,
+    row::{self, Row},
+    sums::{INCOME, Sums},
+    tariff::{self, Cost, Unpriced, Year},
+    transfers,
+};
+
+/// The record kinds from which [`Books`] are made.
+pub const KINDS: [&str; 8] = [
+    "preference",
+    "transaction",
+    "consumption",
+    "steps",
+    "contact",
+    "account",
+    "request",
+    "company",
+];
+/// A company and a bank may date the same payment this many days apart.
+const BOOKED_WITHIN: i64 = 10;
+/// The most bank rows of the same amount that a company's row is compared with.
+const COMPARED_MAX: usize = 256;
+
+/// The person's spending and consumption.
+#[derive(Default)]
+pub struct Books {
+    /// The payments, oldest first.
+    pub payments: Vec<Payment>,
+    /// The refunds, oldest first, each with the payee and the category of its purchase.
+    pub refunds: Vec<Payment>,
+    /// Credits of the person's own statements that are neither refunds nor transfers between their
+    /// accounts.
+    pub income: Vec<Payment>,
+    /// Debits that are not spending. The category gives the reason: `own`, `repaid` or
+    /// [`FUTURE`].
+    pub left_out: Vec<Payment>,
+    pub contracts: Vec<Contract>,
+    pub usage: Vec<Usage>,
+    /// The number of records that are in no sum because they exceeded a limit.
+    pub skipped: u64,
+    /// Who was paid and how. It comes from the person's own statements only, since what a company
+    /// lists proves nothing.
+    pub dealings: Dealings,
+    /// The off-peak hours of the person's meter, or none if `preference/energy/off_peak` is missing
+    /// or unreadable.
+    pub off_peak: Vec<HourRange>,
+    pub corrections: Corrections,
+    pub(crate) sums: Sums,
+    year: OnceLock<Year>,
+    pub(crate) derived: derived::Derived,
+}
+
+impl Books {
+    /// Builds the books. `visit_records` calls its second argument for each record of a kind.
+    pub fn read(
+        owner_name: &str,
+        today: Date,
+        visit_records: impl Fn(&str, &mut dyn FnMut(&Row)),
+    ) -> Self {
+        let zone = TimeZone::system();
+        let mut owner = read_owner(owner_name, &visit_records);
+        let movements = read_movements(&mut owner, &zone, &visit_records);
+
+        let mut meters = readings::Meters::until(today);
+        visit_records("consumption", &mut |row| meters.add(row, &zone));
+        visit_records("steps", &mut |row| meters.add_steps(row, &zone));
+
+        let mut books = Self {
+            skipped: movements.skipped + meters.skipped,
+            usage: meters.usage(&zone),
+            ..Self::default()
+        };
+        visit_records("preference", &mut |row| {
+            if row.id == "energy" {
+                books.off_peak = HourRange::parse_all(row.label("off_peak")).unwrap_or_default();
+            }
+        });
+
+        let mut corrections = Vec::new();
+        visit_records("company", &mut |row| {
+            corrections.extend(Correction::read(row))
+        });
+        books.corrections = Corrections::of(corrections);
+
+        books.enter(movements, today);
+        books.contracts =
+            contracts::find(&books.payments, |key| books.corrections.is_contract(key));
+        books.corrections.drop_denied(&mut books.contracts);
+        books.sums = Sums::of(&books);
+        books
+    }
+
+    /// Builds the books of the payments in a file that is not imported.
+    #[must_use]
+    pub fn preview(owner_name: &str, records: &[ImportItem]) -> Self {
+        let visit_records = |kind: &str, visit: &mut dyn FnMut(&Row)| {
+            for item in records {
+                if kind == "transaction" && item.record.kind.as_str() == kind {
+                    visit(&Row::from(item));
+                }
+            }
+        };
+        Self::read(owner_name, jiff::ZonedDateTime::now().date(), visit_records)
+    }
+
+    /// Classifies the movements, and sorts them into payments, refunds, income and exclusions.
+    fn enter(&mut self, movements: Movements, today: Date) {
+        let Movements {
+            all: mut movements,
+            ledgers,
+            ..
+        } = movements;
+        self.corrections.apply(&mut movements);
+
+        // A plain stable sort would copy half of the movements, which are large.
+        movements.sort_by_cached_key(|movement| (movement.payment.day, movement.is_credit));
+        let past_count = movements.partition_point(|movement| movement.payment.day <= today);
+        let future = movements.split_off(past_count);
+
+        drop_booked(&mut movements);
+        corrections::settle_roles(&mut movements);
+        transfers::settle(&mut movements, &ledgers);
+        // Matching the two ends of a transfer is a guess too, so the corrections override it.
+        corrections::settle_roles(&mut movements);
+        refunds::settle(&mut movements, &ledgers);
+
+        // Collecting reuses the memory of the movements.
+        let spending = movements
+            .into_iter()
+            .filter_map(|movement| self.file_unless_spending(movement));
+        self.payments = spending.collect();
+        self.payments.shrink_to_fit();
+
+        for movement in future {
+            if !movement.is_credit {
+                self.exclude(movement.payment, FUTURE);
+            }
+        }
+    }
+
+    /// Returns the movement's payment if it is spending. Otherwise adds it to the list for its
+    /// role, if there is one.
+    fn file_unless_spending(&mut self, movement: Movement) -> Option<Payment> {
+        let Movement {
+            payment,
+            role,
+            is_credit,
+            label,
+            ..
+        } = movement;
+        if let (Some(payee), Some(means)) = (&payment.payee, payment.means)
+            && !payment.is_foreign
+            && matches!(role, Role::Spent | Role::Income | Role::Repayment)
+        {
+            self.dealings.add(payee, means, payment.day);
+        }
+
+        match role {
+            Role::Refund => self.refunds.push(payment),
+            Role::Income if is_credit && !payment.is_foreign => {
+                // The category of a payee does not say whether its credit is income.
+                self.income.push(Payment {
+                    is_guessed: payment.category != INCOME,
+                    ..payment
+                });
+            }
+            Role::Income => {}
+            _ if is_credit => {}
+            Role::Spent => return Some(payment),
+            Role::Own => self.exclude(payment, OWN),
+            Role::Repaid => self.exclude(payment, REPAID),
+            Role::Repayment => {
+                let payee = if label.is_issuer { payment.payee } else { None };
+                return Some(Payment {
+                    category: CARD,
+                    payee,
+                    ..payment
+                });
+            }
+        }
+        None
+    }
+
+    fn exclude(&mut self, payment: Payment, reason: &'static str) {
+        self.left_out.push(Payment {
+            category: reason,
+            ..payment
+        });
+    }
+
+    /// The electricity that the person drew, oldest first, with each reading counted once.
+    #[must_use]
+    pub fn electricity(&self) -> &[Reading] {
+        self.usage
+            .iter()
+            .find(|usage| !usage.readings.is_empty())
+            .map_or(&[], |usage| &usage.readings)
+    }
+
+    /// The newest year of [`Self::electricity`]. It is prepared at the first call.
+    pub fn year(&self) -> &Year {
+        self.year
+            .get_or_init(|| Year::of(self.electricity(), &TimeZone::system()))
+    }
+
+    /// What a price would cost the person in its first year.
+    pub fn cost(&self, price: &Price) -> Result<Cost, Unpriced> {
+        tariff::cost(price, self.year(), &self.off_peak)
+    }
+
+    /// Returns the payments and then the refunds, each with what it adds to spending, which is
+    /// negative for a refund.
+    pub fn spending(&self) -> impl Iterator<Item = (&Payment, Decimal)> {
+        let refunds = self.refunds.iter().map(|refund| (refund, -refund.amount));
+        self.payments
+            .iter()
+            .map(|payment| (payment, payment.amount))
+            .chain(refunds)
+    }
+}
+
+/// Reads the names and accounts that the person entered. No company can influence them.
+fn read_owner(name: &str, visit_records: &impl Fn(&str, &mut dyn FnMut(&Row))) -> Owner {
+    let mut owner = Owner::default();
+    owner.add_name(row::label(name));
+
+    visit_records("contact", &mut |row| {
+        if row.id == "me" {
+            add_own_contact(&mut owner, row);
+        }
+    });
+    visit_records("account", &mut |row| {
+        // People also note the accounts that they pay into.
+        if is_held_by(&owner, row) && !row.is_given() {
+            owner.add_account(row.text("iban"));
+        }
+    });
+    owner
+}
+
+fn add_own_contact(owner: &mut Owner, contact: &Row) {
+    owner.add_name(contact.text("name"));
+
+    let given = contact.text("given_name");
+    let additional = contact.text("additional_names");
+    let family = contact.text("family_name");
+    if !given.is_empty() && !family.is_empty() {
+        owner.add_name(&format!("{given} {additional} {family}"));
+    }
+
+    owner.add_account(contact.text("iban"));
+    owner.set_country(contact.label("country"));
+}
+
+/// Whether an `account` record names the owner as its holder, or names no holder.
+fn is_held_by(owner: &Owner, account: &Row) -> bool {
+    let holder = payee::key(account.text("holder"));
+    let words: Vec<&str> = holder.split_whitespace().collect();
+    words.is_empty() || (0..words.len()).any(|start| owner.named_by(&words[start..]).is_some())
+}
+
+/// Reads the `transaction` records, and adds the accounts of the person's statements to `owner`.
+fn read_movements(
+    owner: &mut Owner,
+    zone: &TimeZone,
+    visit_records: &impl Fn(&str, &mut dyn FnMut(&Row)),
+) -> Movements {
+    let mut asked_companies = BTreeSet::new();
+    visit_records("request", &mut |row| {
+        asked_companies.insert(row.text("who").to_owned());
+    });
+
+    let mut movements = Movements::default();
+    visit_records("transaction", &mut |row| {
+        // A company lists payments in a gift, or in its answer to a rights request.
+        let company = if row.is_given() {
+            Some(row.source.strip_prefix(SOURCE_PREFIX).unwrap_or_default())
+        } else {
+            row::folder(&row.source).filter(|company| asked_companies.contains(*company))
+        };
+        movements.add(row, company, owner, zone);
+    });
+    movements.finish(owner);
+    movements
+}
+
+/// A bank's movement as `(is_credit, amount, day, index)`, so that those of one amount are
+/// neighbours in a set.
+type BankKey = (bool, Decimal, Date, usize);
+
+/// Drops what a company lists if a bank's file shows it too. The movements are sorted by day.
+fn drop_booked(movements: &mut Vec<Movement>) {
+    if movements.iter().all(|movement| movement.company.is_none()) {
+        return;
+    }
+
+    let mut unmatched = BTreeSet::new();
+    for (index, movement) in movements.iter().enumerate() {
+        if movement.company.is_none() {
+            let payment = &movement.payment;
+            unmatched.insert((movement.is_credit, payment.amount, payment.day, index));
+        }
+    }
+
+    let mut is_duplicate = Vec::with_capacity(movements.len());
+    for movement in movements.iter() {
+        let bank_row = find_bank_row(movement, movements, &unmatched);
+        if let Some(key) = &bank_row {
+            unmatched.remove(key);
+        }
+        is_duplicate.push(bank_row.is_some());
+    }
+
+    let mut is_duplicate = is_duplicate.into_iter();
+    movements.retain(|_| is_duplicate.next() == Some(false));
+}
+
+/// Finds the bank's movement that shows the same payment as one that a company listed.
+fn find_bank_row(
+    listed: &Movement,
+    movements: &[Movement],
+    unmatched: &BTreeSet<BankKey>,
+) -> Option<BankKey> {
+    let company = listed.company.as_ref()?;
+    let Payment { amount, day, .. } = listed.payment;
+    let earliest = (listed.is_credit, amount, shifted(day, -BOOKED_WITHIN), 0);
+    let latest = (
+        listed.is_credit,
+        amount,
+        shifted(day, BOOKED_WITHIN),
+        usize::MAX,
+    );
+
+    let mut candidates = unmatched
+        .range(earliest..=latest)
+        .take(COMPARED_MAX)
+        .copied();
+    candidates.find(|(.., index)| {
+        let bank = &movements[*index];
+        bank.has_currency_of(listed)
+            && (bank.payment.payee == listed.payment.payee || bank.is_from(company))
+    })
+}

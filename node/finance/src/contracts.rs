@@ -1,0 +1,126 @@
+//! Detects contracts from payments that recur at a steady interval and price.
+//!
+//! A payee's payments are split into series (see `series`), so one insurer may have three policies,
+//! and a shop a subscription among its purchases. A series whose next payment is overdue has ended.
+
+mod rhythm;
+mod series;
+#[cfg(test)]
+mod tests;
+
+use itertools::Itertools;
+use jiff::civil::Date;
+use rust_decimal::Decimal;
+
+pub use self::rhythm::Rhythm;
+use self::series::{Evidence, Series};
+use super::{Payment, days_between};
+
+/// A contract has ended if the statements continue for more than this many days after a missed
+/// payment.
+const MISSED_DAYS: i64 = 10;
+/// Only the payments of this many days are read. They show a yearly contract three times.
+const READ_DAYS: i64 = 3 * 366 + 30;
+/// Only this many of the latest payments to one payee are read, which bounds the work.
+const PAYMENTS_MAX: usize = 1_000;
+
+/// Payments that will probably come again.
+pub struct Contract {
+    /// The key of its payee. One payee may have several contracts.
+    pub key: String,
+    pub name: String,
+    pub currency: String,
+    /// The category of its last payment.
+    pub category: &'static str,
+    pub rhythm: Rhythm,
+    /// The payments in a year, such as 13 for four weeks, or 11 if one month is always left out.
+    pub per_year: u8,
+    /// The amount of the last payment, unless that one is far from the steady price before it.
+    pub price: Decimal,
+    pub last: Date,
+    pub next: Date,
+    /// The previous price and the first day of the new one, if the last change was a rise.
+    pub rise: Option<(Decimal, Date)>,
+    /// The positions of its payments in `Books::payments`, oldest first.
+    pub payments: Vec<usize>,
+}
+
+impl Contract {
+    /// What it costs in a year at today's price.
+    #[must_use]
+    pub fn yearly(&self) -> Decimal {
+        self.price * Decimal::from(self.per_year)
+    }
+}
+
+/// Finds the running contracts among payments that are sorted by day. The next to renew comes
+/// first.
+///
+/// `is_contract` gives, for the key of a payee, whether the person marked it as a contract.
+pub(super) fn find(
+    payments: &[Payment],
+    is_contract: impl Fn(&str) -> Option<bool>,
+) -> Vec<Contract> {
+    let Some(newest) = payments.last() else {
+        return Vec::new();
+    };
+
+    // A company's rows do not show that the person's statements continue.
+    let newest_own = payments
+        .iter()
+        .rfind(|payment| !payment.is_foreign)
+        .unwrap_or(newest);
+    let first =
+        payments.partition_point(|payment| days_between(payment.day, newest_own.day) > READ_DAYS);
+    let by_payee_and_currency = (first..payments.len())
+        .filter_map(|index| {
+            let payment = &payments[index];
+            let payee = payment.payee.as_ref()?;
+            Some(((&payee.key, &payment.currency), index))
+        })
+        .into_group_map();
+
+    let mut contracts = Vec::new();
+    for ((key, _), positions) in by_payee_and_currency {
+        let evidence = match is_contract(key) {
+            Some(false) => continue,
+            Some(true) => Evidence::ConfirmedByUser,
+            None => Evidence::PaymentsOnly,
+        };
+
+        let latest = &positions[positions.len().saturating_sub(PAYMENTS_MAX)..];
+        for series in series::find(payments, latest, evidence) {
+            let known_until = if series.last().is_foreign {
+                newest.day
+            } else {
+                newest_own.day
+            };
+            let days_overdue = days_between(series.next(), known_until);
+            if days_overdue <= MISSED_DAYS.max(series.rhythm.slack()) {
+                contracts.extend(contract(&series));
+            }
+        }
+    }
+
+    contracts.sort_by(|a, b| (a.next, &a.key, &a.payments).cmp(&(b.next, &b.key, &b.payments)));
+    contracts
+}
+
+fn contract(series: &Series<'_>) -> Option<Contract> {
+    let last = series.last();
+    let (price, rise) = series.price();
+    let payee = last.payee.as_ref()?;
+    Some(Contract {
+        key: payee.key.clone(),
+        name: payee.name.clone(),
+        currency: last.currency.to_string(),
+        category: last.category,
+        rhythm: series.rhythm,
+        per_year: series.per_year(),
+        price,
+        last: last.day,
+        next: series.next(),
+        rise,
+        payments: series.positions.clone(),
+    })
+}

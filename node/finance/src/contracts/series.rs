@@ -1,0 +1,562 @@
+//! Splits the payments to one payee into series that each keep a rhythm.
+//!
+//! A series is followed backwards from its latest payment. It is a contract if it looks automatic:
+//! it keeps its day, and its price seldom changes. Only a bill may differ each time.
+
+use allod_formats::payee::{
+    category::{OTHER, TRANSFERS},
+    means::Means,
+};
+use itertools::Itertools;
+use jiff::civil::Date;
+use rust_decimal::Decimal;
+
+use super::Rhythm::{self, Months, Weeks};
+use crate::{CARD, GROCERIES, INSURANCE, Payment, SERVICES, SHOPPING, days_between};
+
+/// Payments in these categories are never a contract, unless the person says so.
+const NEVER: [&str; 2] = ["cash", CARD];
+/// In these categories a card is used at visits, however regular they are.
+const VISITS: [&str; 5] = [GROCERIES, "restaurants", "care", "health", "travel"];
+/// In these categories a bill depends on what was used.
+const METERED: [&str; 2] = ["energy", "phone"];
+/// In these categories a company sends bills, however they are paid.
+const BILLED: [&str; 6] = ["energy", "phone", INSURANCE, "taxes", "loans", "education"];
+/// In these categories a direct debit of a changing amount is a purchase or another policy, and no
+/// bill.
+const PRICED: [&str; 5] = [GROCERIES, "restaurants", SHOPPING, "travel", INSURANCE];
+/// Below this amount, a repeated price is a coffee or a loaf rather than a box of food or a yearly
+/// fee.
+const PRICE_MIN: u8 = 15;
+/// A series is sought from the payments of this many days before the latest.
+const STARTS_DAYS: i64 = 400;
+/// After this many long series that did not count, the payee is a habit. This bounds the work.
+const REJECTED_MAX: usize = 64;
+/// Whether a series keeps its day is judged by this many of its latest payments, since the day can
+/// be changed.
+const JUDGED: usize = 8;
+/// The days by which automatic payments may differ: a weekend with a holiday at each end.
+const BOOKING_DAYS: i64 = 5;
+
+/// Why a payee may have a contract.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Evidence {
+    /// Only the pattern of its payments can show it.
+    PaymentsOnly,
+    /// The user marked it as a contract, so any rhythm will do.
+    ConfirmedByUser,
+}
+
+/// A payment while it is sorted into a series.
+struct Paid<'p> {
+    position: usize,
+    payment: &'p Payment,
+    /// Days since the first payment.
+    day: i64,
+    is_taken: bool,
+}
+
+/// Payments of one contract, oldest first. There are at least two.
+pub(super) struct Series<'p> {
+    pub(super) rhythm: Rhythm,
+    /// The positions of its payments in the list of all payments.
+    pub(super) positions: Vec<usize>,
+    payments: Vec<&'p Payment>,
+    /// The calendar months in which nothing is ever paid.
+    pauses: Vec<i8>,
+}
+
+/// Returns the series among the payments at these `positions`, including those that ended. The
+/// payments are sorted by day.
+pub(super) fn find<'p>(
+    payments: &'p [Payment],
+    positions: &[usize],
+    evidence: Evidence,
+) -> Vec<Series<'p>> {
+    let is_confirmed = evidence == Evidence::ConfirmedByUser;
+    let mut candidates: Vec<Paid<'p>> = positions
+        .iter()
+        .map(|&position| Paid {
+            position,
+            payment: &payments[position],
+            day: days_between(payments[positions[0]].day, payments[position].day),
+            is_taken: false,
+        })
+        .collect();
+    let Some(&Paid {
+        day: newest_day,
+        payment: newest,
+        ..
+    }) = candidates.last()
+    else {
+        return Vec::new();
+    };
+
+    let mut found = Vec::new();
+    let mut rejected = 0;
+    for last in (1..candidates.len()).rev() {
+        let candidate = &candidates[last];
+        if newest_day - candidate.day > STARTS_DAYS || rejected > REJECTED_MAX {
+            break;
+        }
+        if candidate.is_taken || !(is_confirmed || may_be_contract(candidate.payment)) {
+            continue;
+        }
+
+        if let Some((chain, series)) = longest_series(&candidates, last, &mut rejected) {
+            for index in chain {
+                candidates[index].is_taken = true;
+            }
+            found.push(series);
+        }
+    }
+
+    if is_confirmed && !found.iter().any(|series| series.next() > newest.day) {
+        found.extend(nearest(&candidates));
+    }
+    found
+}
+
+/// Tries each rhythm, and returns the longest automatic series that ends at `last`, with its
+/// indexes in `candidates`. Adds the long series that are not automatic to `rejected`.
+fn longest_series<'p>(
+    candidates: &[Paid<'p>],
+    last: usize,
+    rejected: &mut usize,
+) -> Option<(Vec<usize>, Series<'p>)> {
+    let mut best = None;
+    let mut best_length = 1;
+    for rhythm in Rhythm::FOLLOWED {
+        let chain = follow(candidates, last, rhythm);
+        if chain.len() <= best_length {
+            continue;
+        }
+
+        let series = Series::new(rhythm, candidates, &chain);
+        if series.counts(candidates, &chain) {
+            best_length = chain.len();
+            best = Some((chain, series));
+        } else if chain.len() > JUDGED {
+            *rejected += 1;
+        }
+    }
+    best
+}
+
+/// All payments as one series, with the rhythm that is nearest to their usual interval.
+fn nearest<'p>(candidates: &[Paid<'p>]) -> Option<Series<'p>> {
+    let gaps = candidates
+        .windows(2)
+        .rev()
+        .map(|pair| pair[1].day - pair[0].day);
+    let mut gaps: Vec<i64> = gaps.filter(|gap| *gap > 0).take(JUDGED).collect();
+    gaps.sort_unstable();
+    let median = *gaps.get(gaps.len() / 2)?;
+    let rhythm = Rhythm::FOLLOWED
+        .into_iter()
+        .min_by_key(|rhythm| (rhythm.days(1) - median).abs())?;
+
+    let (positions, payments) = candidates
+        .iter()
+        .map(|candidate| (candidate.position, candidate.payment))
+        .unzip();
+    Some(Series {
+        rhythm,
+        positions,
+        payments,
+        pauses: Vec::new(),
+    })
+}
+
+/// Whether it is paid by a direct debit, or is a rent.
+fn is_ordered(payment: &Payment) -> bool {
+    matches!(payment.means, Some(Means::DirectDebit | Means::Rent))
+}
+
+fn is_bill(payment: &Payment) -> bool {
+    is_ordered(payment) || BILLED.contains(&payment.category)
+}
+
+fn may_vary(payment: &Payment) -> bool {
+    let is_debit = payment.means == Some(Means::DirectDebit);
+    METERED.contains(&payment.category) || (is_debit && !PRICED.contains(&payment.category))
+}
+
+fn is_by_card(payment: &Payment) -> bool {
+    matches!(payment.means, Some(Means::Card | Means::Unknown))
+}
+
+fn may_be_contract(payment: &Payment) -> bool {
+    let is_food_box = payment.category == GROCERIES && payment.amount >= PRICE_MIN.into();
+    let is_visit = VISITS.contains(&payment.category) && is_by_card(payment) && !is_food_box;
+    !is_visit && !NEVER.contains(&payment.category)
+}
+
+/// Whether the larger amount exceeds the smaller by at most `percent`.
+fn is_within(a: Decimal, b: Decimal, percent: i64) -> bool {
+    a == b || a.max(b) <= a.min(b) * Decimal::new(100 + percent, 2)
+}
+
+/// Follows a rhythm backwards from one payment, and returns the indexes, oldest first.
+fn follow(candidates: &[Paid<'_>], last: usize, rhythm: Rhythm) -> Vec<usize> {
+    let mut chain = vec![last];
+    let mut length_at_last_pause = None;
+    let mut current = last;
+    loop {
+        // Pauses that follow each other closely are a slower rhythm.
+        let may_pause = length_at_last_pause.is_none_or(|length| chain.len() >= length + 4);
+        let intervals_max = if may_pause { 1 + rhythm.pause_max() } else { 1 };
+        let previous = (1..=intervals_max).find_map(|intervals| {
+            Some((intervals, before(candidates, current, rhythm, intervals)?))
+        });
+        let Some((intervals, earlier)) = previous else {
+            break;
+        };
+
+        if intervals > 1 {
+            length_at_last_pause = Some(chain.len());
+        }
+        chain.push(earlier);
+        current = earlier;
+    }
+
+    chain.reverse();
+    chain
+}
+
+/// Finds the unassigned payment that lies `intervals` before the one at `index`, and has the
+/// nearest amount.
+fn before(candidates: &[Paid<'_>], index: usize, rhythm: Rhythm, intervals: i64) -> Option<usize> {
+    let later = &candidates[index];
+    let amount = later.payment.amount;
+    let due = later.day - rhythm.days(intervals);
+
+    let (earlier_index, earlier) = near_day(candidates, due, rhythm)
+        .filter(|(_, candidate)| !candidate.is_taken)
+        .min_by_key(|(_, candidate)| {
+            let amount_distance = (candidate.payment.amount - amount).abs();
+            (amount_distance, (candidate.day - due).abs())
+        })?;
+    let former_amount = earlier.payment.amount;
+    if former_amount == amount {
+        return Some(earlier_index);
+    }
+
+    let is_similar = if may_vary(later.payment) {
+        rhythm == Months(1) || is_within(former_amount, amount, 200)
+    } else if is_bill(later.payment) {
+        is_within(former_amount, amount, 60)
+    } else {
+        // Among the purchases in a shop, some amount near the price is always found.
+        let is_adjacent_or_punctual = index - earlier_index == 1 || (earlier.day - due).abs() <= 2;
+        is_within(former_amount, amount, 50) && is_adjacent_or_punctual
+    };
+    if !is_similar {
+        return None;
+    }
+
+    // If the former price is still paid, it belongs to another contract.
+    let is_still_paid = near_day(candidates, later.day, rhythm)
+        .any(|(_, other)| other.payment.amount == former_amount);
+    if is_still_paid {
+        None
+    } else {
+        Some(earlier_index)
+    }
+}
+
+/// The candidates within the rhythm's tolerance of `day`, with their indexes.
+fn near_day<'c, 'p>(
+    candidates: &'c [Paid<'p>],
+    day: i64,
+    rhythm: Rhythm,
+) -> impl Iterator<Item = (usize, &'c Paid<'p>)> {
+    let tolerance = rhythm.slack();
+    let first = candidates.partition_point(|candidate| candidate.day < day - tolerance);
+    candidates
+        .iter()
+        .enumerate()
+        .skip(first)
+        .take_while(move |(_, candidate)| candidate.day <= day + tolerance)
+}
+
+impl<'p> Series<'p> {
+    fn new(rhythm: Rhythm, candidates: &[Paid<'p>], chain: &[usize]) -> Self {
+        let (positions, payments) = chain
+            .iter()
+            .map(|index| (candidates[*index].position, candidates[*index].payment))
+            .unzip();
+        let mut series = Self {
+            rhythm,
+            positions,
+            payments,
+            pauses: Vec::new(),
+        };
+
+        // Payments every four weeks drift through the month, and monthly ones through the week.
+        if rhythm == Months(1) && series.spread(Weeks(4)) + 2 < series.spread(rhythm) {
+            series.rhythm = Weeks(4);
+        } else if rhythm == Months(1) {
+            series.pauses = series.months_never_paid();
+        }
+        series
+    }
+
+    /// The calendar months that were left out each time. One gap is enough only for a bill.
+    fn months_never_paid(&self) -> Vec<i8> {
+        // Months are counted from the first payment, and `skips` is indexed by that count
+        // modulo 12.
+        let mut skips = [0; 12];
+        let mut last_month = 0;
+        for pair in self.payments.windows(2) {
+            let intervals =
+                usize::try_from(self.rhythm.count(pair[0].day, pair[1].day)).unwrap_or(1);
+            for skipped in last_month + 1..last_month + intervals {
+                skips[skipped % 12] += 1;
+            }
+            last_month += intervals;
+        }
+
+        let occurrences_min = if is_bill(self.last()) { 1 } else { 2 };
+        let mut months = Vec::new();
+        for (month, skip_count) in skips.into_iter().enumerate() {
+            let occurrences = (month..=last_month).step_by(12).count();
+            if skip_count == occurrences && occurrences >= occurrences_min {
+                // Count back from the last payment, since the next one is counted on from it.
+                let day = self
+                    .rhythm
+                    .after(self.last().day, month as i64 - last_month as i64);
+                months.push(day.month());
+            }
+        }
+        months
+    }
+
+    fn spread(&self, rhythm: Rhythm) -> i64 {
+        let latest = self.payments.iter().tail(JUDGED);
+        let days: Vec<Date> = latest.map(|payment| payment.day).collect();
+        rhythm.spread(&days)
+    }
+
+    fn amounts(&self) -> impl Iterator<Item = Decimal> {
+        self.payments.iter().map(|payment| payment.amount)
+    }
+
+    /// Whether the price seldom changes.
+    fn is_steady(&self) -> bool {
+        let last = self.last();
+        let length = self.payments.len();
+        let mut pairs = self.amounts().tuple_windows();
+        if self.rhythm == Months(12) && (is_bill(last) || last.category == SERVICES) {
+            return pairs.all(|(a, b)| is_within(a, b, 25));
+        }
+
+        // A price in a foreign currency varies with the exchange rate.
+        let may_be_foreign = last.means == Some(Means::Online) || last.category == SERVICES;
+        let tolerance_percent = if may_be_foreign && self.rhythm == Months(1) && length > 4 {
+            4
+        } else {
+            0
+        };
+        let changes = pairs
+            .filter(|(a, b)| !is_within(*a, *b, tolerance_percent))
+            .count();
+
+        let years = (length + 2).div_ceil(usize::from(self.rhythm.per_year()).max(3));
+        // Two equal purchases in a row are chance, and three are not.
+        let changes_max = if is_bill(last) {
+            (length - 1) / 2
+        } else {
+            (length - 1) / 3
+        };
+        changes <= years.max(length / 6).min(changes_max)
+    }
+
+    /// Whether these payments look automatic. `chain` has their indexes in `candidates`, which are
+    /// all payments to the payee.
+    fn counts(&self, candidates: &[Paid<'_>], chain: &[usize]) -> bool {
+        let last = self.last();
+        let length = chain.len();
+        let due_count = self.rhythm.count(self.payments[0].day, last.day) + 1;
+        let has_most_due_payments = 4 * length as i64 > 3 * due_count;
+        if length < self.length_min() || !self.is_punctual() || !has_most_due_payments {
+            return false;
+        }
+
+        let others: Vec<&Payment> = (chain[0]..chain[length - 1])
+            .filter(|index| !candidates[*index].is_taken && chain.binary_search(index).is_err())
+            .map(|index| candidates[index].payment)
+            .collect();
+        if !self.is_steady() {
+            let others_max = if METERED.contains(&last.category) {
+                length
+            } else {
+                length / 3
+            };
+            return may_vary(last)
+                && matches!(self.rhythm, Months(_))
+                && others.len() <= others_max;
+        }
+        if self.may_be_coincidence(candidates, others.len()) {
+            return false;
+        }
+
+        // Among many payments of one amount, some always keep a rhythm. But two lines of one
+        // supplier may cost the same.
+        let alike_max = if is_bill(last) && self.rhythm == Months(1) {
+            2 * length
+        } else {
+            length / 4
+        };
+        let alike = others
+            .iter()
+            .filter(|other| self.amounts().contains(&other.amount));
+        alike.count() <= alike_max
+    }
+
+    /// The fewest payments that can show a contract of this rhythm and category.
+    fn length_min(&self) -> usize {
+        let last = self.last();
+        match self.rhythm {
+            _ if last.category == GROCERIES && is_by_card(last) => 6,
+            Weeks(1 | 2) if is_bill(last) => 4,
+            Weeks(1 | 2) => 6,
+            Months(12) => 2,
+            Months(6) => 3,
+            _ if self.is_steady() => 3,
+            _ => 4,
+        }
+    }
+
+    /// Whether the payments are close enough to their due days.
+    fn is_punctual(&self) -> bool {
+        let last = self.last();
+        let spread = self.spread(self.rhythm);
+        match self.rhythm {
+            Months(_) if is_ordered(last) && self.is_steady() => true,
+            Months(_) if is_bill(last) => spread <= 2 * self.rhythm.slack(),
+            // A person makes a transfer by hand, and less punctually.
+            Months(1) if last.means == Some(Means::Transfer) && self.payments.len() > 4 => {
+                spread <= 2 * BOOKING_DAYS
+            }
+            // Weekly payments fall on the same day of the week, so they are booked equally fast.
+            Weeks(_) if !is_bill(last) => spread < BOOKING_DAYS - 1,
+            _ => spread <= BOOKING_DAYS,
+        }
+    }
+
+    /// Whether a series with a steady price may have arisen by chance, given the number of other
+    /// payments to the payee during it.
+    fn may_be_coincidence(&self, candidates: &[Paid<'_>], other_count: usize) -> bool {
+        let last = self.last();
+        let length = self.payments.len();
+        let is_billed = BILLED.contains(&last.category);
+
+        if self.rhythm == Months(12) {
+            // A present to somebody comes each year too, and a small fee may come twice by chance.
+            let is_present = last.category == TRANSFERS;
+            let is_small = last.amount < PRICE_MIN.into() && !is_billed;
+            return is_present || is_small || (other_count > 3 && !self.is_lone_price(candidates));
+        }
+        if is_billed || length >= JUDGED || other_count == 0 {
+            return false;
+        }
+
+        // A short series among purchases needs one price, at which little else was ever bought.
+        if !self.amounts().all_equal() {
+            return length < 6;
+        }
+        let at_same_price = candidates
+            .iter()
+            .filter(|candidate| !candidate.is_taken && candidate.payment.amount == last.amount);
+        at_same_price.count() > length + length / 4
+    }
+
+    /// Whether payments a year apart stand out among many others to the payee: by their amount and
+    /// their exact day, or as a policy that is far more expensive than all that is paid each month.
+    fn is_lone_price(&self, candidates: &[Paid<'_>]) -> bool {
+        let last = self.last();
+        let is_billed = BILLED.contains(&last.category);
+        let count_within = |percent| {
+            candidates
+                .iter()
+                .filter(|candidate| is_within(candidate.payment.amount, last.amount, percent))
+                .count()
+        };
+
+        if !self.amounts().all_equal() {
+            return is_billed && count_within(25) <= 6;
+        }
+        if !is_billed && is_by_card(last) && last.category == OTHER {
+            return false;
+        }
+
+        let is_on_exact_day = !VISITS.contains(&last.category) && self.spread(self.rhythm) <= 3;
+        count_within(0) == self.payments.len() && (is_billed || is_on_exact_day)
+    }
+
+    pub(super) fn last(&self) -> &'p Payment {
+        self.payments[self.payments.len() - 1]
+    }
+
+    /// The number of payments in a year, without the paused months.
+    pub(super) fn per_year(&self) -> u8 {
+        self.rhythm
+            .per_year()
+            .saturating_sub(self.pauses.len() as u8)
+    }
+
+    /// The day on which the next payment is expected.
+    pub(super) fn next(&self) -> Date {
+        let after = |count| self.rhythm.after(self.last().day, count);
+        (1..12)
+            .map(after)
+            .find(|day| !self.pauses.contains(&day.month()))
+            .unwrap_or(after(1))
+    }
+
+    /// The price, and if it last went up, the former price and the first day of the new one.
+    pub(super) fn price(&self) -> (Decimal, Option<(Decimal, Date)>) {
+        let mut runs: Vec<&[&Payment]> = self
+            .payments
+            .chunk_by(|a, b| a.amount == b.amount)
+            .collect();
+        let amount = |run: &[&Payment]| run[0].amount;
+
+        // A supplier settles the year with one payment that is far from the monthly price.
+        if let [.., steady, outlier] = runs[..]
+            && (steady.len() > 2
+                && outlier.len() == 1
+                && !is_within(amount(steady), amount(outlier), 60))
+        {
+            runs.pop();
+        }
+
+        let Some((current, earlier)) = runs.split_last() else {
+            return (self.last().amount, None);
+        };
+
+        let is_slow = self.rhythm.per_year() <= 2 && !may_vary(self.last());
+        let is_steady = self.is_steady();
+        let former = match earlier {
+            [.., former]
+                if former.len() > 1 || (is_steady && (is_slow || self.rhythm == Months(12))) =>
+            {
+                Some(former)
+            }
+            [.., former, _] if former.len() > 2 && current.len() > 1 => Some(former),
+            _ => None,
+        };
+
+        // A bill that often differs has no new price until it has been paid twice.
+        if !is_steady && current.len() < 2 {
+            return (amount(current), None);
+        }
+
+        let rise = former
+            .map(|run| amount(run))
+            .filter(|former| *former < amount(current))
+            .map(|former| (former, current[0].day));
+        (amount(current), rise)
+    }
+}

@@ -1,0 +1,324 @@
+//! Applies the corrections to payments and contracts.
+//!
+//! A payment's own category wins over its payee's, and that one wins over the guess.
+
+use std::{
+    collections::{BTreeMap, HashMap},
+    sync::Arc,
+};
+
+use allod_formats::{
+    import::mail::{is_filler, key},
+    payee::{
+        self, Payee, brands,
+        category::{OTHER, TRANSFERS},
+    },
+};
+use rust_decimal::Decimal;
+
+use super::{Change, Correction, Corrections};
+use crate::{
+    INCOME, OWN, Payment,
+    contracts::Contract,
+    movement::{Movement, Role},
+};
+
+/// A payee takes over the correction of an older name only if at least this many letters are the
+/// same.
+const ADOPTED_MIN: usize = 5;
+
+/// What the corrections mean for the payments to one payee.
+struct Effect {
+    /// The payee in the sums, if it was renamed or merged.
+    payee: Option<Arc<Payee>>,
+    category: Option<&'static str>,
+    /// A better guess, for the payments that have no category.
+    likely: Option<&'static str>,
+}
+
+/// One payee as it was guessed, with how often each known category was guessed for it.
+struct Guessed {
+    payee: Arc<Payee>,
+    category_counts: BTreeMap<&'static str, usize>,
+}
+
+impl Guessed {
+    fn most_common_category(&self) -> Option<&'static str> {
+        let (category, _) = self
+            .category_counts
+            .iter()
+            .max_by_key(|(_, count)| **count)?;
+        Some(category)
+    }
+}
+
+impl Effect {
+    fn apply_to(&self, payment: &mut Payment) {
+        if self.payee.is_some() {
+            payment.payee.clone_from(&self.payee);
+        }
+        if !payment.is_guessed {
+            return;
+        }
+
+        if let Some(category) = self.category {
+            payment.category = category;
+            payment.is_guessed = false;
+        } else if let Some(likely) = self.likely
+            && is_unknown(payment.category)
+        {
+            payment.category = likely;
+        }
+    }
+}
+
+/// The payees of the movements, sorted by key.
+fn guessed_payees(movements: &[Movement]) -> Vec<Guessed> {
+    let mut by_key: BTreeMap<&str, Guessed> = BTreeMap::new();
+    for movement in movements {
+        let payment = &movement.payment;
+        let Some(payee) = &payment.payee else {
+            continue;
+        };
+
+        let guessed = by_key.entry(&payee.key).or_insert_with(|| Guessed {
+            payee: Arc::clone(payee),
+            category_counts: BTreeMap::new(),
+        });
+        if payment.is_guessed && !movement.is_credit && !is_unknown(payment.category) {
+            *guessed.category_counts.entry(payment.category).or_default() += 1;
+        }
+    }
+    by_key.into_values().collect()
+}
+
+fn is_unknown(category: &str) -> bool {
+    category == OTHER || category == TRANSFERS
+}
+
+/// Gives the movements whose category the person set the role that follows from it.
+pub(crate) fn settle_roles(movements: &mut [Movement]) {
+    for movement in movements
+        .iter_mut()
+        .filter(|movement| !movement.payment.is_guessed)
+    {
+        movement.role = match movement.role {
+            _ if movement.payment.category == OWN => Role::Own,
+            _ if !movement.is_credit => Role::Spent,
+            _ if movement.is_said_refund || movement.payment.category == INCOME => Role::Income,
+            Role::Own => Role::Income,
+            role => role,
+        };
+    }
+}
+
+impl Corrections {
+    /// Gives each movement the payee and the category that the person chose.
+    pub(crate) fn apply(&mut self, movements: &mut [Movement]) {
+        if self.all.is_empty() {
+            return;
+        }
+
+        let guessed = guessed_payees(movements);
+        self.adopt(&guessed);
+        let effects = self.effects(&guessed);
+        let category_by_record = self.single_payments();
+
+        for movement in movements {
+            let payment = &mut movement.payment;
+            if let Some(&category) = category_by_record.get(&*payment.record)
+                && (movement.is_credit || category != INCOME)
+            {
+                payment.category = category;
+                payment.is_guessed = false;
+                movement.has_own_category = true;
+                movement.is_said_refund =
+                    movement.is_credit && category != OWN && category != INCOME;
+            }
+
+            let effect = payment
+                .payee
+                .as_ref()
+                .and_then(|payee| effects.get(payee.key.as_str()));
+            if let Some(effect) = effect {
+                effect.apply_to(payment);
+            }
+        }
+    }
+
+    /// The categories that the person gave to single payments, by record id.
+    fn single_payments(&self) -> HashMap<&str, &'static str> {
+        let mut categories = HashMap::new();
+        for correction in &self.all {
+            if let Change::Payment(record, category) = &correction.change {
+                categories.insert(record.as_str(), *category);
+            }
+        }
+        categories
+    }
+
+    /// The effect of the corrections on each payee, by its key.
+    fn effects<'g>(&self, payees: &'g [Guessed]) -> HashMap<&'g str, Effect> {
+        let mut effects = HashMap::new();
+        let mut members_by_company = BTreeMap::<usize, Vec<&Guessed>>::new();
+        for guessed in payees {
+            if let Some(index) = self.place_of(&guessed.payee) {
+                members_by_company.entry(index).or_default().push(guessed);
+            }
+            if let Some(likely) = self.category_of_its_beginning(&guessed.payee) {
+                let effect = Effect {
+                    payee: None,
+                    category: None,
+                    likely: Some(likely),
+                };
+                effects.insert(guessed.payee.key.as_str(), effect);
+            }
+        }
+
+        for (index, mut members) in members_by_company {
+            let company = &self.companies[index];
+            // The target of the merges comes first, and payees that the company does not list come
+            // last.
+            members.sort_by_cached_key(|member| {
+                let member_key = key(&member.payee.name);
+                let position = company.keys.iter().position(|known| *known == member_key);
+                position.unwrap_or(usize::MAX)
+            });
+
+            let name = company.shown();
+            let payee = name.map(|name| renamed_payee(&members[0].payee, name));
+            let likely = name.and_then(|name| guess_merged_category(&members, name));
+            for member in members {
+                let member_key = member.payee.key.as_str();
+                let effect = Effect {
+                    payee: payee.clone(),
+                    category: company.category,
+                    likely: likely.or_else(|| effects.get(member_key)?.likely),
+                };
+                effects.insert(member_key, effect);
+            }
+        }
+        effects
+    }
+
+    /// The category of a corrected payee whose name is a prefix of this one's, as when a label adds
+    /// a town that Allod does not know. A prefix of one word is too short. It is never [`OWN`],
+    /// since money leaves the sums only if the person chose that.
+    fn category_of_its_beginning(&self, payee: &Payee) -> Option<&'static str> {
+        let prefixes = payee
+            .key
+            .match_indices(' ')
+            .skip(1)
+            .map(|(end, _)| &payee.key[..end]);
+        prefixes
+            .filter_map(|prefix| self.about(&key(prefix))?.category)
+            .last()
+            .filter(|category| *category != OWN)
+    }
+
+    /// Finds the payees that the merges and removals of an older Allod meant. That version left
+    /// towns and the words of banks in their names.
+    fn adopt(&mut self, payees: &[Guessed]) {
+        let present: HashMap<String, &Payee> = payees
+            .iter()
+            .map(|guessed| (key(&guessed.payee.name), &*guessed.payee))
+            .collect();
+
+        for correction in self.all.iter().filter(|correction| correction.at.is_none()) {
+            for former in &correction.keys {
+                if present.contains_key(former) {
+                    continue;
+                }
+
+                let current = key_from_merged_name(correction, former)
+                    .filter(|current| present.contains_key(current))
+                    .or_else(|| find_shortened_key(former, &present));
+                if let Some(current) = current {
+                    self.adopted.insert(current, self.places[former]);
+                }
+            }
+        }
+    }
+
+    /// Whether the person marked the payee with this key as a contract, or as none.
+    pub(crate) fn is_contract(&self, payee_key: &str) -> Option<bool> {
+        self.about(&key(payee_key))?.is_contract
+    }
+
+    /// Drops each regular payment that the person marked as not being a contract. Its price may
+    /// have changed by a tenth since.
+    pub(crate) fn drop_denied(&self, contracts: &mut Vec<Contract>) {
+        for company in &self.companies {
+            for price in &company.no_contracts {
+                let nearest = contracts
+                    .iter()
+                    .enumerate()
+                    .filter(|(_, contract)| company.keys.contains(&key(&contract.name)))
+                    .map(|(index, contract)| (price_distance(contract, *price), index))
+                    .min();
+                if let Some((distance, index)) = nearest
+                    && distance <= price / Decimal::TEN
+                {
+                    contracts.remove(index);
+                }
+            }
+        }
+    }
+}
+
+fn renamed_payee(payee: &Payee, name: &str) -> Arc<Payee> {
+    Arc::new(Payee {
+        name: name.to_owned(),
+        key: payee::key(name),
+        ..payee.clone()
+    })
+}
+
+/// What is merged into a known company, or renamed to one, is most likely of that company's
+/// category.
+fn guess_merged_category(members: &[&Guessed], name: &str) -> Option<&'static str> {
+    members
+        .iter()
+        .find_map(|member| member.most_common_category())
+        .or_else(|| brands::find(name, None)?.category)
+}
+
+/// Derives today's key from the name that a merge recorded for the key `former`.
+fn key_from_merged_name(correction: &Correction, former: &str) -> Option<String> {
+    let Change::Merge(names) = &correction.change else {
+        return None;
+    };
+    let name = names.iter().find(|name| key(name) == former)?;
+    Some(key(&payee::of("", name)?.name))
+}
+
+/// Finds the longest prefix of `former` that is a present payee's key, or else the longest such
+/// suffix.
+fn find_shortened_key(former: &str, present: &HashMap<String, &Payee>) -> Option<String> {
+    let splits = || {
+        former
+            .char_indices()
+            .map(|(index, _)| former.split_at(index))
+    };
+    let prefixes = splits().rev();
+    let suffixes = splits().map(|(rest, name)| (name, rest));
+
+    for (name, rest) in prefixes.chain(suffixes) {
+        // A removal of "Orange Pressée" must not take Orange off the list.
+        if name.len() >= ADOPTED_MIN
+            && let Some(payee) = present.get(name)
+            && (is_filler(rest) || brands::find(&payee.name, None).is_none())
+        {
+            return Some(name.to_owned());
+        }
+    }
+    None
+}
+
+/// How far a contract's price is from `price`. It is zero if that was the price before its rise.
+fn price_distance(contract: &Contract, price: Decimal) -> Decimal {
+    match contract.rise {
+        Some((former, _)) if former == price => Decimal::ZERO,
+        _ => (contract.price - price).abs(),
+    }
+}

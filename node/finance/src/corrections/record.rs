@@ -1,0 +1,188 @@
+//! One correction, and the fields of its record.
+//!
+//! | change | fields |
+//! |---|---|
+//! | all | `name`, `called`, `at`, `relationships` |
+//! | merge | `merged` (keys), `parts` |
+//! | no company | `removed` (keys) |
+//! | the others | `payees` (keys) |
+//!
+//! `payees` comes with `renamed`, `category` and maybe `payment`, `contract`, `no_contract`, or
+//! with none of them.
+//!
+//! Older homes have merges and removals without `called` and `at`, and their removals list `c-` ids
+//! among the keys.
+
+use allod_formats::time_text::{known_time, parse_rfc3339};
+use allod_protocol::model::{
+    time::Timestamp,
+    value::{Scalar, Value},
+};
+use rust_decimal::Decimal;
+
+use crate::{INCOME, amount, categories::category_named, row::Row};
+
+/// A `company` record is a correction if it has one of these fields, which lists its keys.
+pub const MARKS: [&str; 3] = [MERGED, REMOVED, PAYEES];
+const MERGED: &str = "merged";
+const REMOVED: &str = "removed";
+const PAYEES: &str = "payees";
+
+/// The fields of a record.
+pub type Written = Vec<(&'static str, Value)>;
+
+/// What a correction says.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Change {
+    /// The companies with these names are one. The first is the target.
+    Merge(Vec<String>),
+    Rename(String),
+    /// All its payments are of this category, which may be `own`.
+    Category(&'static str),
+    /// The payment with this record id is of this category. A credit is a refund of it, unless it
+    /// is `own` or `income`.
+    Payment(String, &'static str),
+    Contract(bool),
+    /// Its regular payment of about this amount is no contract.
+    NoContractAt(Decimal),
+    NoCompany,
+    /// Allod does not ask about its category again.
+    Leave,
+}
+
+/// One correction that the person made to one company.
+#[derive(Clone, Debug)]
+pub struct Correction {
+    /// The id of its record.
+    pub id: String,
+    /// Unique in a home, since it orders the corrections. Those of an older Allod have none.
+    pub at: Option<Timestamp>,
+    /// The name that Allod gave the company.
+    pub name: String,
+    /// The name that the person saw.
+    pub called: String,
+    pub keys: Vec<String>,
+    /// `c-` ids.
+    pub peers: Vec<String>,
+    pub change: Change,
+}
+
+impl Correction {
+    /// Reads a `company` record. Returns `None` if it is no correction, or one that this Allod does
+    /// not know.
+    pub(crate) fn read(row: &Row) -> Option<Self> {
+        if row.is_given() {
+            return None;
+        }
+
+        let (marker, ids) = MARKS
+            .into_iter()
+            .find_map(|marker| Some((marker, list_field(row, marker)?)))?;
+        let change = match marker {
+            MERGED => Change::Merge(list_field(row, "parts").filter(|parts| !parts.is_empty())?),
+            REMOVED => Change::NoCompany,
+            _ => read_payee_change(row)?,
+        };
+
+        let (mut peers, keys): (Vec<String>, _) =
+            ids.into_iter().partition(|id| id.starts_with("c-"));
+        peers.extend(list_field(row, "relationships").unwrap_or_default());
+
+        let name = text_field(row, "name")
+            .or_else(|| Some(row.id.strip_suffix("_removed")?.replace('-', " ")))
+            .unwrap_or_default();
+        Some(Self {
+            id: row.id.clone(),
+            at: parse_rfc3339(row.label("at")),
+            called: text_field(row, "called").unwrap_or(name.clone()),
+            name,
+            keys,
+            peers,
+            change,
+        })
+    }
+
+    /// The fields from which [`Self::read`] gives this correction again.
+    #[must_use]
+    pub fn written(&self) -> Written {
+        let list =
+            |texts: &[String]| Value::List(texts.iter().cloned().map(Scalar::Text).collect());
+        let (marker, mut fields) = match &self.change {
+            Change::Merge(parts) => (MERGED, vec![("parts", list(parts))]),
+            Change::NoCompany => (REMOVED, Vec::new()),
+            Change::Rename(name) => (PAYEES, vec![("renamed", Value::text(name))]),
+            Change::Category(category) => (PAYEES, vec![("category", Value::text(*category))]),
+            Change::Payment(record, category) => (
+                PAYEES,
+                vec![
+                    ("payment", Value::text(record)),
+                    ("category", Value::text(*category)),
+                ],
+            ),
+            Change::Contract(is_contract) => (
+                PAYEES,
+                vec![(
+                    "contract",
+                    Value::text(if *is_contract { "yes" } else { "no" }),
+                )],
+            ),
+            Change::NoContractAt(price) => (
+                PAYEES,
+                vec![("no_contract", Value::text(price.to_string()))],
+            ),
+            Change::Leave => (PAYEES, Vec::new()),
+        };
+
+        fields.extend([
+            (marker, list(&self.keys)),
+            ("name", Value::text(&self.name)),
+        ]);
+        if self.called != self.name {
+            fields.push(("called", Value::text(&self.called)));
+        }
+        if !self.peers.is_empty() {
+            fields.push(("relationships", list(&self.peers)));
+        }
+
+        if let Some(made_at) = self.at {
+            fields.push(("at", Value::text(known_time(made_at))));
+        }
+        fields
+    }
+}
+
+/// Reads the change of a record that lists its keys in `payees`.
+fn read_payee_change(row: &Row) -> Option<Change> {
+    let has_field = |field| !row.label(field).is_empty();
+
+    if let Some(record) = text_field(row, "payment") {
+        let category = match row.text("category") {
+            INCOME => INCOME,
+            category => category_named(category)?,
+        };
+        Some(Change::Payment(record, category))
+    } else if has_field("category") {
+        category_named(row.text("category")).map(Change::Category)
+    } else if has_field("contract") {
+        Some(Change::Contract(row.text("contract") == "yes"))
+    } else if has_field("no_contract") {
+        amount(row.label("no_contract")).map(Change::NoContractAt)
+    } else {
+        Some(text_field(row, "renamed").map_or(Change::Leave, Change::Rename))
+    }
+}
+
+/// A field that holds a JSON list of texts.
+fn list_field(row: &Row, field: &str) -> Option<Vec<String>> {
+    serde_json::from_str(row.text(field)).ok()
+}
+
+/// A field's text, unless it is empty.
+fn text_field(row: &Row, field: &str) -> Option<String> {
+    let text = row.label(field);
+    if text.is_empty() {
+        None
+    } else {
+        Some(text.to_owned())
+    }
+}

@@ -1,0 +1,44 @@
+//! Turns a person's bank statements and meter readings into sums, contracts and costs.
+//!
+//! [`Books`] are built from records, which are given as [`row::Row`]s. They hold each [`Payment`]
+//! with its payee and its category. Spending is the money that went out, less refunds. Money that
+//! stays with its owner is not spending. All of this is guessed from labels, so what is excluded is
+//! listed with its reason, and the person's [`corrections`] override every guess.
+//!
+//! - [`sums`] adds payments up, and [`contracts`] finds those that recur.
+//! - [`readings`] sums meter readings by day, and [`tariff`] prices an offer with them.
+//! - [`computed`] rounds all this to answers that can be shared, such as a yearly consumption.
+//!
+//! Nothing here reads the store. `allod-search` supplies the records, and caches the books.
+
+mod books;
+mod calendar;
+mod categories;
+pub mod computed;
+pub mod contracts;
+pub mod corrections;
+mod derived;
+mod label;
+mod labels;
+mod movement;
+mod owner;
+mod payment;
+pub mod readings;
+mod refunds;
+pub mod row;
+pub mod sums;
+pub mod tariff;
+mod transfers;
+
+pub use self::{
+    books::{Books, KINDS},
+    calendar::{days_between, shifted},
+    categories::{CARD, FUTURE, groups},
+    payment::Payment,
+};
+use self::{
+    calendar::{DAY_SECONDS, day, seconds_of},
+    categories::{GROCERIES, INSURANCE, OWN, REPAID, SERVICES, SHOPPING},
+    row::amount,
+    sums::INCOME,
+};

@@ -1,0 +1,39 @@
+//! One payment, after its label has been read.
+
+use std::sync::Arc;
+
+use allod_formats::payee::{Payee, means::Means};
+use jiff::civil::Date;
+use rust_decimal::Decimal;
+
+/// A payment or a refund.
+pub struct Payment {
+    /// The id of its `transaction` record, without the kind.
+    pub record: Box<str>,
+    pub day: Date,
+    /// Always positive.
+    pub amount: Decimal,
+    /// Empty if the file names no currency.
+    pub currency: Arc<str>,
+    pub payee: Option<Arc<Payee>>,
+    pub category: &'static str,
+    /// Whether Allod guessed the category. Otherwise the person chose it.
+    pub is_guessed: bool,
+    /// Whether a company listed it, in a gift or an answer. Such a payment says nothing about where
+    /// the person's statements end.
+    pub is_foreign: bool,
+    /// How it was paid. A credit has none, unless it is a salary.
+    pub means: Option<Means>,
+}
+
+impl Payment {
+    /// The path of its record.
+    pub fn path(&self) -> String {
+        format!("transaction/{}", self.record)
+    }
+
+    /// The payee's name, which is empty if there is no payee.
+    pub fn payee_name(&self) -> &str {
+        self.payee.as_ref().map_or("", |payee| &payee.name)
+    }
+}

@@ -1,0 +1,112 @@
+//! A record in the form that finance and SQL queries read.
+
+use std::str::FromStr;
+
+use allod_protocol::{
+    model::{limits::LABEL_MAX_BYTES, value::Type},
+    sharing::gift::ID_PREFIX,
+    step::command::ImportItem,
+};
+use rust_decimal::Decimal;
+
+/// Larger amounts are left out, so that no sum can overflow.
+const AMOUNT_MAX: i64 = 1_000_000_000_000_000;
+
+/// A record with its values as text.
+#[derive(Default)]
+pub struct Row {
+    pub id: String,
+    /// Where its first field came from.
+    pub source: String,
+    pub cells: Vec<Cell>,
+}
+
+/// One field of a [`Row`].
+#[derive(Default)]
+pub struct Cell {
+    pub field: String,
+    pub of: Option<Type>,
+    pub text: String,
+    /// Whether the person typed it, rather than a file or a company.
+    pub is_typed: bool,
+}
+
+impl Row {
+    /// A field's value, or an empty text if the field is missing.
+    #[must_use]
+    pub fn text(&self, field: &str) -> &str {
+        self.cells
+            .iter()
+            .find(|cell| cell.field == field)
+            .map_or("", |cell| &cell.text)
+    }
+
+    /// A field's value, shortened by the function [`label()`].
+    #[must_use]
+    pub fn label(&self, field: &str) -> &str {
+        label(self.text(field))
+    }
+
+    /// Whether a company gave it, as a gift or in an answer to a rights request.
+    #[must_use]
+    pub fn is_given(&self) -> bool {
+        self.id.starts_with(ID_PREFIX)
+    }
+
+    /// Reads a field's label as a value. Returns `None` if it is missing or has another form.
+    pub fn parse<T: FromStr>(&self, field: &str) -> Option<T> {
+        self.label(field).parse().ok()
+    }
+
+    /// Whether the user typed this field.
+    pub fn is_typed(&self, field: &str) -> bool {
+        self.cells
+            .iter()
+            .any(|cell| cell.is_typed && cell.field == field)
+    }
+}
+
+impl From<&ImportItem> for Row {
+    fn from(item: &ImportItem) -> Self {
+        let cells = item.fields.iter().map(|(field, value)| Cell {
+            field: field.as_str().to_owned(),
+            of: Some(value.kind_of()),
+            text: value.to_string(),
+            is_typed: false,
+        });
+        Self {
+            id: item.record.id.to_string(),
+            source: String::new(),
+            cells: cells.collect(),
+        }
+    }
+}
+
+/// The folder of an imported file. An answer to a letter is imported as `COMPANY/FILE`.
+pub fn folder(source: &str) -> Option<&str> {
+    let (folder, _file) = source.strip_prefix("import:")?.split_once('/')?;
+    Some(folder)
+}
+
+/// The first [`LABEL_MAX_BYTES`] of a text. Labels are copied, so this bounds the memory for each
+/// record.
+#[must_use]
+pub fn label(text: &str) -> &str {
+    &text[..text.floor_char_boundary(LABEL_MAX_BYTES)]
+}
+
+/// The letters and digits of an account's number or of a reference, in capitals.
+pub fn compact(text: &str) -> String {
+    text.chars()
+        .filter(char::is_ascii_alphanumeric)
+        .map(|letter| letter.to_ascii_uppercase())
+        .collect()
+}
+
+/// Parses an amount, unless it exceeds [`AMOUNT_MAX`].
+pub(crate) fn amount(text: &str) -> Option<Decimal> {
+    text.parse::<Decimal>()
+        .ok()
+        .filter(|amount| amount.abs() < AMOUNT_MAX.into())
+        .map(|amount| amount.round_dp(8))
+}

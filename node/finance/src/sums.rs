@@ -1,0 +1,497 @@
+//! Adds up payments, and lists the payments behind each sum.
+//!
+//! One [`Filter`] serves both, so a list always adds up to its figure. Each month's sums are made
+//! once, with the books. Only a request that cuts a month, or that names payees, reads single
+//! payments.
+
+#[cfg(test)]
+mod tests;
+
+use std::{
+    cmp::Reverse,
+    collections::{BTreeMap, BTreeSet, HashMap, HashSet},
+    ops::{Range, RangeInclusive},
+};
+
+use allod_formats::payee::{self, category};
+use itertools::Itertools;
+use jiff::civil::Date;
+use rust_decimal::Decimal;
+use strum::VariantArray;
+
+use super::{Books, FUTURE, OWN, Payment, REPAID};
+
+/// The category of all income.
+pub const INCOME: &str = "income";
+/// The category of refunds where they are listed by themselves. In spending, each has the category
+/// of its purchase.
+pub const REFUNDS: &str = "refunds";
+/// The categories that are no spending.
+pub const NOT_SPENT: [&str; 5] = [INCOME, REFUNDS, OWN, REPAID, FUTURE];
+
+/// Every category that can be asked for, those of spending first.
+pub fn categories() -> impl Iterator<Item = &'static str> {
+    category::ALL
+        .into_iter()
+        .chain([category::TRANSFERS, category::CARD, category::OTHER])
+        .chain(NOT_SPENT)
+}
+
+/// What is added up.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Flow {
+    /// Payments, less refunds.
+    Spending,
+    Income,
+    /// Refunds, and debits that are no spending. Both are positive here.
+    LeftOut,
+}
+
+impl Flow {
+    /// The flow to which a category belongs.
+    #[must_use]
+    pub fn of(category: &str) -> Self {
+        match category {
+            INCOME => Self::Income,
+            _ if NOT_SPENT.contains(&category) => Self::LeftOut,
+            _ => Self::Spending,
+        }
+    }
+
+    const fn lists(self) -> &'static [List] {
+        match self {
+            Self::Spending => &[List::Refunds, List::Payments],
+            Self::Income => &[List::Income],
+            Self::LeftOut => &[List::Refunds, List::LeftOut],
+        }
+    }
+}
+
+/// Which payments count. A part that is `None` lets all through.
+#[derive(Clone, Debug)]
+pub struct Filter {
+    pub flow: Flow,
+    pub days: RangeInclusive<Date>,
+    pub category: Option<String>,
+    /// Exact names, as [`Books::payees`] gives them.
+    pub payees: Option<BTreeSet<String>>,
+    /// An empty one means the payments whose file names no currency.
+    pub currency: Option<String>,
+    /// Only the payments at these indexes in [`Books::payments`], oldest first, as a contract lists
+    /// them. They take precedence over `payees`.
+    pub only: Option<Vec<usize>>,
+}
+
+impl Filter {
+    /// All of a flow on these days.
+    #[must_use]
+    pub const fn of(flow: Flow, days: RangeInclusive<Date>) -> Self {
+        Self {
+            flow,
+            days,
+            category: None,
+            payees: None,
+            currency: None,
+            only: None,
+        }
+    }
+
+    /// Whether a line has the filter's category and currency.
+    fn is_whole_months_of_all_payees(&self) -> bool {
+        let last_day = *self.days.end();
+        let is_whole_months = self.days.start().day() == 1 && last_day == last_day.last_of_month();
+        is_whole_months && self.payees.is_none() && self.only.is_none()
+    }
+
+    fn admits(&self, line: &Line<'_>) -> bool {
+        let has_category = self
+            .category
+            .as_deref()
+            .is_none_or(|category| category == line.category);
+        let has_currency = self
+            .currency
+            .as_deref()
+            .is_none_or(|currency| currency == &*line.payment.currency);
+        has_category && has_currency
+    }
+}
+
+/// The length of the periods that get a sum each.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Step {
+    Day,
+    Month,
+    Year,
+    /// One period for all days.
+    Whole,
+}
+
+impl Step {
+    /// The first and the last day of the period around a day.
+    #[must_use]
+    pub fn around(self, day: Date) -> (Date, Date) {
+        match self {
+            Self::Day => (day, day),
+            Self::Month => (day.first_of_month(), day.last_of_month()),
+            Self::Year => (day.first_of_year(), day.last_of_year()),
+            Self::Whole => (Date::MIN, Date::MAX),
+        }
+    }
+}
+
+/// What gets a sum of its own, besides each period and each currency.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Group {
+    Nothing,
+    Category,
+    /// Payments without a payee have an empty name.
+    Payee,
+}
+
+impl Group {
+    fn name_for<'b>(self, line: &Line<'b>) -> &'b str {
+        match self {
+            Self::Nothing => "",
+            Self::Category => line.category,
+            Self::Payee => line.payment.payee_name(),
+        }
+    }
+}
+
+/// A payment as it counts in its flow.
+pub struct Line<'b> {
+    pub payment: &'b Payment,
+    pub category: &'static str,
+    /// Negative for a refund among spending.
+    pub amount: Decimal,
+}
+
+/// The sum of one period, currency and group.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Total<'b> {
+    pub period: (Date, Date),
+    pub currency: &'b str,
+    pub group: &'b str,
+    pub amount: Decimal,
+    /// The lines that were added.
+    pub count: u64,
+    /// The lines that were taken off.
+    pub refunds: u64,
+}
+
+impl Total<'_> {
+    /// Counts one more amount.
+    pub fn add(&mut self, amount: Decimal) {
+        self.amount += amount;
+        self.count += 1;
+    }
+}
+
+/// Totals that are being added up, in the order of their period, currency and group.
+#[derive(Default)]
+pub struct Totals<'b>(BTreeMap<((Date, Date), &'b str, &'b str), Total<'b>>);
+
+impl<'b> Totals<'b> {
+    /// The total of this period, currency and group. A new one is zero.
+    pub fn of(
+        &mut self,
+        period: (Date, Date),
+        currency: &'b str,
+        group: &'b str,
+    ) -> &mut Total<'b> {
+        let zero = Total {
+            period,
+            currency,
+            group,
+            amount: Decimal::ZERO,
+            count: 0,
+            refunds: 0,
+        };
+        self.0.entry((period, currency, group)).or_insert(zero)
+    }
+
+    pub fn into_vec(self) -> Vec<Total<'b>> {
+        self.0.into_values().collect()
+    }
+}
+
+/// One of the lists of payments in the [`Books`].
+#[derive(Clone, Copy, VariantArray)]
+enum List {
+    Payments,
+    Refunds,
+    Income,
+    LeftOut,
+}
+
+impl List {
+    fn of(self, books: &Books) -> &[Payment] {
+        match self {
+            Self::Payments => &books.payments,
+            Self::Refunds => &books.refunds,
+            Self::Income => &books.income,
+            Self::LeftOut => &books.left_out,
+        }
+    }
+
+    /// How an amount from this list counts in a flow.
+    fn line(self, flow: Flow, payment: &Payment, amount: Decimal) -> Line<'_> {
+        let (category, amount) = match (self, flow) {
+            (Self::Refunds, Flow::Spending) => (payment.category, -amount),
+            (Self::Refunds, _) => (REFUNDS, amount),
+            (Self::Income, _) => (INCOME, amount),
+            _ => (payment.category, amount),
+        };
+        Line {
+            payment,
+            category,
+            amount,
+        }
+    }
+}
+
+/// The sum of similar payments in one month.
+#[derive(Clone, Copy)]
+struct Sum {
+    /// The index of the first of them, which shows the month and what they have in common.
+    first: u32,
+    count: u32,
+    amount: Decimal,
+}
+
+/// The monthly sums of one list, oldest first.
+#[derive(Default)]
+struct Monthly {
+    by_category: Vec<Sum>,
+    /// Each category of a payee has its own.
+    by_payee: Vec<Sum>,
+    /// The indexes of each payee's payments, by its name.
+    places: HashMap<String, Vec<u32>>,
+}
+
+/// The monthly sums of all lists.
+#[derive(Default)]
+pub(super) struct Sums([Monthly; List::VARIANTS.len()]);
+
+impl Sums {
+    pub(super) fn of(books: &Books) -> Self {
+        Self(std::array::from_fn(|index| {
+            Monthly::of(List::VARIANTS[index].of(books))
+        }))
+    }
+}
+
+impl Monthly {
+    fn of(payments: &[Payment]) -> Self {
+        let singles = (0..payments.len()).map(|index| alone(payments, index));
+        let by_payee = summed(payments, singles, Payment::payee_name);
+        let by_category = summed(payments, by_payee.iter().copied(), |_| "");
+
+        let places = payments
+            .iter()
+            .zip(0..)
+            .filter_map(|(payment, index)| Some((&payment.payee.as_ref()?.name, index)))
+            .into_group_map()
+            .into_iter()
+            .map(|(name, indexes)| (name.clone(), indexes))
+            .collect();
+        Self {
+            by_category,
+            by_payee,
+            places,
+        }
+    }
+}
+
+fn alone(payments: &[Payment], index: usize) -> Sum {
+    Sum {
+        first: index as u32,
+        count: 1,
+        amount: payments[index].amount,
+    }
+}
+
+/// Joins the parts that share their month, currency, category and `group`. They come oldest first.
+fn summed(
+    payments: &[Payment],
+    parts: impl Iterator<Item = Sum>,
+    group: fn(&Payment) -> &str,
+) -> Vec<Sum> {
+    let mut sums: Vec<Sum> = Vec::new();
+    let mut index_by_key = HashMap::new();
+    let mut month_end = Date::MIN;
+    for part in parts {
+        let payment = &payments[part.first as usize];
+        if payment.day > month_end {
+            month_end = payment.day.last_of_month();
+            index_by_key.clear();
+        }
+
+        let index = *index_by_key
+            .entry((&payment.currency, payment.category, group(payment)))
+            .or_insert(sums.len());
+        match sums.get_mut(index) {
+            Some(sum) => {
+                sum.count += part.count;
+                sum.amount += part.amount;
+            }
+            None => sums.push(part),
+        }
+    }
+
+    sums.shrink_to_fit();
+    sums
+}
+
+/// The indexes of the items on these days, in a list that is sorted by day.
+fn within<T>(items: &[T], days: &RangeInclusive<Date>, day: impl Fn(&T) -> Date) -> Range<usize> {
+    let start = items.partition_point(|item| day(item) < *days.start());
+    let end = items.partition_point(|item| day(item) <= *days.end());
+    start..end.max(start)
+}
+
+impl Books {
+    /// The sums of what passes the filter, ordered by period, currency and group.
+    #[must_use]
+    pub fn totals(&self, filter: &Filter, step: Step, group: Group) -> Vec<Total<'_>> {
+        let mut totals = Totals::default();
+        for &list in filter.flow.lists() {
+            let payments = list.of(self);
+            for sum in self.partial_sums(list, filter, step, group) {
+                let line = list.line(filter.flow, &payments[sum.first as usize], sum.amount);
+                if !filter.admits(&line) {
+                    continue;
+                }
+
+                let period = step.around(line.payment.day);
+                let total = totals.of(period, &line.payment.currency, group.name_for(&line));
+                total.amount += line.amount;
+                if line.amount.is_sign_negative() {
+                    total.refunds += u64::from(sum.count);
+                } else {
+                    total.count += u64::from(sum.count);
+                }
+            }
+        }
+        totals.into_vec()
+    }
+
+    /// The sums of one list that have the filter's days and payees. They are the cached monthly
+    /// sums if those are detailed enough, and single payments otherwise.
+    fn partial_sums(
+        &self,
+        list: List,
+        filter: &Filter,
+        step: Step,
+        group: Group,
+    ) -> Box<dyn Iterator<Item = Sum> + '_> {
+        let payments = list.of(self);
+        if step == Step::Day || !filter.is_whole_months_of_all_payees() {
+            return Box::new(
+                self.places(list, filter)
+                    .map(move |index| alone(payments, index)),
+            );
+        }
+
+        let monthly = &self.sums.0[list as usize];
+        let sums = if group == Group::Payee {
+            &monthly.by_payee
+        } else {
+            &monthly.by_category
+        };
+        let range = within(sums, &filter.days, |sum| payments[sum.first as usize].day);
+        Box::new(sums[range].iter().copied())
+    }
+
+    /// Up to `limit` of the payments that pass the filter, newest first, after the first `skip`.
+    #[must_use]
+    pub fn lines(&self, filter: &Filter, skip: usize, limit: usize) -> Vec<Line<'_>> {
+        let mut lines = Vec::new();
+        for &list in filter.flow.lists() {
+            let payments = list.of(self);
+            let line =
+                |index: usize| list.line(filter.flow, &payments[index], payments[index].amount);
+            let matching = self
+                .places(list, filter)
+                .map(line)
+                .filter(|line| filter.admits(line));
+            lines.extend(matching.take(skip.saturating_add(limit)));
+        }
+
+        lines.sort_by_key(|line| Reverse(line.payment.day));
+        lines.into_iter().skip(skip).take(limit).collect()
+    }
+
+    /// The lines of these records on these days, whatever their flow. A refund is given as it
+    /// counts in spending.
+    #[must_use]
+    pub fn lines_of(&self, records: &HashSet<&str>, days: &RangeInclusive<Date>) -> Vec<Line<'_>> {
+        let mut lines = Vec::new();
+        for &list in List::VARIANTS {
+            let payments = list.of(self);
+            let in_range = payments[within(payments, days, |payment| payment.day)].iter();
+            let found = in_range.filter(|payment| records.contains(&*payment.record));
+            lines.extend(found.map(|payment| list.line(Flow::Spending, payment, payment.amount)));
+        }
+        lines.sort_by_key(|line| Reverse(line.payment.day));
+        lines
+    }
+
+    /// The indexes of the payments with the filter's days and payees, newest first.
+    fn places(&self, list: List, filter: &Filter) -> Box<dyn Iterator<Item = usize>> {
+        let range = within(list.of(self), &filter.days, |payment| payment.day);
+        if let Some(only) = &filter.only {
+            let is_listed =
+                move |index: &usize| matches!(list, List::Payments) && range.contains(index);
+            return Box::new(only.clone().into_iter().filter(is_listed).rev());
+        }
+        let Some(payees) = &filter.payees else {
+            return Box::new(range.rev());
+        };
+
+        let of_payees = payees
+            .iter()
+            .filter_map(|name| self.sums.0[list as usize].places.get(name));
+        let indexes = of_payees
+            .flatten()
+            .map(|index| *index as usize)
+            .filter(|index| range.contains(index));
+        Box::new(indexes.sorted_unstable().rev())
+    }
+
+    /// The names of all who were paid or who paid. A name may be repeated.
+    pub fn payees(&self) -> impl Iterator<Item = &str> {
+        self.sums
+            .0
+            .iter()
+            .flat_map(|monthly| monthly.places.keys())
+            .map(String::as_str)
+    }
+
+    /// Returns the payee with exactly this name, or else in any spelling, or else all whose names
+    /// contain these words.
+    #[must_use]
+    pub fn payees_named(&self, name: &str) -> BTreeSet<String> {
+        let all_sums = &self.sums.0;
+        if all_sums
+            .iter()
+            .any(|monthly| monthly.places.contains_key(name))
+        {
+            return BTreeSet::from([name.to_owned()]);
+        }
+
+        // The spaces make sure that only whole words match.
+        let words = format!(" {} ", payee::key(self.corrections.name(name)));
+        let keyed = self
+            .payees()
+            .map(|name| (format!(" {} ", payee::key(name)), name));
+        let found: Vec<_> = keyed.filter(|(key, _)| key.contains(&words)).collect();
+
+        let is_exact = found.iter().any(|(key, _)| *key == words);
+        found
+            .into_iter()
+            .filter(|(key, _)| !is_exact || *key == words)
+            .map(|(_, name)| name.to_owned())
+            .collect()
+    }
+}

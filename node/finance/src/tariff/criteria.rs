@@ -1,0 +1,106 @@
+//! Tests an offer's criteria against the person's computed answers.
+
+use allod_protocol::{
+    model::{
+        market::ComputedAnswer,
+        value::{Decimal, Scalar},
+    },
+    wire::offer::Criterion,
+};
+use strum::IntoStaticStr;
+
+/// Whether a criterion is met, or why not. All but the first make the offer fail.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
+pub enum Verdict {
+    Met,
+    TooLow,
+    TooHigh,
+    /// The answer is not the one that `is` names.
+    Differs,
+    /// The person has too little data for the answer.
+    Missing,
+    /// The answer is an amount in another currency than the offer's.
+    OtherCurrency,
+    /// This version does not know the answer, or the test does not fit its type.
+    Unknown,
+}
+
+impl Verdict {
+    /// The word on the command line and in JSON.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+}
+
+/// Tests one criterion of an offer whose price is in `currency`.
+#[must_use]
+pub fn judge(
+    criterion: &Criterion,
+    currency: &str,
+    answers: &[(ComputedAnswer, Option<Scalar>)],
+) -> Verdict {
+    match failure(criterion, currency, answers) {
+        Ok(()) => Verdict::Met,
+        Err(verdict) => verdict,
+    }
+}
+
+fn failure(
+    criterion: &Criterion,
+    currency: &str,
+    answers: &[(ComputedAnswer, Option<Scalar>)],
+) -> Result<(), Verdict> {
+    let answer = ComputedAnswer::parse(&criterion.answer).ok_or(Verdict::Unknown)?;
+    let value = answers
+        .iter()
+        .find(|(known, _)| *known == answer)
+        .and_then(|(_, value)| value.as_ref())
+        .ok_or(Verdict::Missing)?;
+
+    if let Some(min) = criterion.min
+        && number(value, currency)? < min.millionths().ok_or(Verdict::Unknown)?
+    {
+        return Err(Verdict::TooLow);
+    }
+    if let Some(max) = criterion.max
+        && number(value, currency)? > max.millionths().ok_or(Verdict::Unknown)?
+    {
+        return Err(Verdict::TooHigh);
+    }
+
+    let is_same = match (value, &criterion.is) {
+        (_, None) => true,
+        (Scalar::Boolean(value), Some(Scalar::Boolean(expected))) => value == expected,
+        // A country includes all its areas.
+        (Scalar::Text(area), Some(Scalar::Text(expected)))
+            if answer == ComputedAnswer::HomeArea =>
+        {
+            area == expected || area.split('-').next() == Some(expected)
+        }
+        (_, Some(expected)) => number(value, currency)? == number(expected, currency)?,
+    };
+    if is_same {
+        Ok(())
+    } else {
+        Err(Verdict::Differs)
+    }
+}
+
+/// A number, or an amount such as `1250 EUR`, in millionths.
+fn number(value: &Scalar, currency: &str) -> Result<i128, Verdict> {
+    let number = match value {
+        Scalar::Integer(whole) => Some(Decimal::new(*whole, 0)),
+        Scalar::Decimal(number) => Some(*number),
+        Scalar::Text(text) => match text.split_once(' ') {
+            Some((number, unit)) if unit == currency => Decimal::parse(number),
+            Some((number, _)) if Decimal::parse(number).is_some() => {
+                return Err(Verdict::OtherCurrency);
+            }
+            _ => None,
+        },
+        _ => None,
+    };
+    number.and_then(Decimal::millionths).ok_or(Verdict::Unknown)
+}

@@ -1,0 +1,357 @@
+//! The newest year of readings, arranged so that a tariff is priced without looking at each of
+//! them.
+
+use std::{
+    collections::HashMap,
+    ops::Range,
+    sync::{Arc, Mutex},
+};
+
+use allod_formats::time_text;
+use allod_platform::locked;
+use jiff::{SignedDuration, Span, Timestamp, civil::Date, tz::TimeZone};
+use rust_decimal::{Decimal, prelude::ToPrimitive};
+
+use crate::{DAY_SECONDS, readings::Reading, seconds_of};
+
+pub(super) const DAY_MINUTES: u16 = 24 * 60;
+pub(super) const YEAR_SECONDS: i64 = 365 * DAY_SECONDS;
+/// Strangers choose the zones, but the world has fewer different clocks than this. The buckets of
+/// one take about 200 KB for half-hours.
+const CLOCKS_MAX: usize = 128;
+
+/// A zone's offsets around the readings, each with the second from which it holds. Most zones share
+/// theirs.
+type Clock = Vec<(i64, i32)>;
+
+/// A calendar month with readings, by the person's own clock.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Month {
+    pub first_day: Date,
+    /// How much of it the readings cover.
+    pub covered_s: i64,
+    pub length_s: i64,
+}
+
+impl Month {
+    /// Whether more than half a day of it has no readings.
+    #[must_use]
+    pub const fn is_partial(&self) -> bool {
+        self.length_s - self.covered_s > DAY_SECONDS / 2
+    }
+}
+
+/// A reading of less than a day.
+struct TimedReading {
+    start: Timestamp,
+    minutes: u16,
+    /// The index of its month in [`Year::months`].
+    month: usize,
+    /// In billionths of a kWh.
+    energy: i128,
+}
+
+/// The readings of the 365 days that end with the newest one.
+pub struct Year {
+    months: Vec<Month>,
+    timed: Vec<TimedReading>,
+    /// The energy of the daily readings in billionths of a kWh, by month and weekday.
+    daily: Vec<[i128; 7]>,
+    has_daily_readings: bool,
+    /// The user's zone.
+    zone: TimeZone,
+    /// The end of the readings, or else the present.
+    end: Timestamp,
+    /// By the names of real zones, in lower case.
+    clocks: Mutex<HashMap<String, Clock>>,
+    by_clock: Mutex<HashMap<Clock, Arc<Buckets>>>,
+}
+
+impl Year {
+    /// The readings are sorted by their start. `zone` is the person's, and decides where days and
+    /// months begin.
+    #[must_use]
+    pub fn of(readings: &[Reading], zone: &TimeZone) -> Self {
+        let end = readings
+            .iter()
+            .filter_map(|reading| Timestamp::from_second(reading.end_s).ok())
+            .max();
+        let mut year = Self {
+            months: Vec::new(),
+            timed: Vec::new(),
+            daily: Vec::new(),
+            has_daily_readings: false,
+            zone: zone.clone(),
+            end: end.unwrap_or_else(Timestamp::now),
+            clocks: Mutex::default(),
+            by_clock: Mutex::default(),
+        };
+
+        let Some(end) = end.map(|end| end.to_zoned_datetime(zone.clone())) else {
+            return year;
+        };
+
+        let mut covered_until_s = end
+            .saturating_sub(Span::new().days(365))
+            .timestamp()
+            .as_second();
+        let first = readings.partition_point(|reading| reading.start_s < covered_until_s);
+        for reading in &readings[first..] {
+            // Two meters may cover the same time.
+            let new_s = (reading.end_s - reading.start_s.max(covered_until_s)).max(0);
+            if year.add(reading, new_s).is_some() {
+                covered_until_s = covered_until_s.max(reading.end_s);
+            }
+        }
+        year
+    }
+
+    /// Adds a reading, of which `new_s` seconds were not covered before. Returns `None` if its time
+    /// or its energy is out of range.
+    fn add(&mut self, reading: &Reading, new_s: i64) -> Option<()> {
+        let start = Timestamp::from_second(reading.start_s).ok()?;
+        let energy = reading
+            .kwh
+            .checked_mul(Decimal::from(1_000_000_000))?
+            .round()
+            .to_i128()?;
+
+        let day = self.zone.to_datetime(start).date();
+        let first_day = day.first_of_month();
+        if self
+            .months
+            .last()
+            .is_none_or(|month| month.first_day < first_day)
+        {
+            let (start_s, end_s) = seconds_of(first_day, day.last_of_month(), &self.zone)?;
+            self.months.push(Month {
+                first_day,
+                covered_s: 0,
+                length_s: end_s - start_s,
+            });
+            self.daily.push([0; 7]);
+        }
+
+        let month = self.months.len() - 1;
+        self.months[month].covered_s += new_s;
+        if reading.is_daily() {
+            self.daily[month][weekday(day)] += energy;
+            self.has_daily_readings = true;
+        } else {
+            let minutes = u16::try_from((reading.end_s - reading.start_s) / 60).unwrap_or_default();
+            self.timed.push(TimedReading {
+                start,
+                minutes,
+                month,
+                energy,
+            });
+        }
+        Some(())
+    }
+
+    /// The months with readings, oldest first. They are thirteen if the year begins within one.
+    #[must_use]
+    pub fn months(&self) -> &[Month] {
+        &self.months
+    }
+
+    /// How many whole days the readings cover.
+    #[must_use]
+    pub fn days(&self) -> u16 {
+        u16::try_from(self.covered_s() / DAY_SECONDS).unwrap_or(u16::MAX)
+    }
+
+    /// The energy of all readings, not scaled up.
+    #[must_use]
+    pub fn kwh(&self) -> Decimal {
+        let timed: i128 = self.timed.iter().map(|reading| reading.energy).sum();
+        let daily: i128 = self.daily.iter().flatten().sum();
+        Decimal::try_from_i128_with_scale(timed + daily, 9)
+            .unwrap_or(Decimal::MAX)
+            .normalize()
+    }
+
+    #[must_use]
+    pub const fn has_daily_readings(&self) -> bool {
+        self.has_daily_readings
+    }
+
+    /// The time that the readings cover. Whole days count as such, though a change of the clock
+    /// adds or takes an hour.
+    pub(super) fn covered_s(&self) -> i64 {
+        let covered_s: i64 = self.months.iter().map(|month| month.covered_s).sum();
+        let whole_days_s = (covered_s + DAY_SECONDS / 2) / DAY_SECONDS * DAY_SECONDS;
+        if (covered_s - whole_days_s).abs() == 3_600 {
+            whole_days_s
+        } else {
+            covered_s
+        }
+    }
+
+    /// Whether a zone's clock shows the person's time, in the year of the readings and in the next.
+    #[must_use]
+    pub fn is_local(&self, zone: &str) -> bool {
+        self.named_clock(zone)
+            .is_some_and(|clock| clock == self.clock(&self.zone))
+    }
+
+    /// The offsets of a zone from a year before the end of the readings to a year after it.
+    fn clock(&self, zone: &TimeZone) -> Clock {
+        let span_s = YEAR_SECONDS + DAY_SECONDS;
+        let from = self
+            .end
+            .checked_sub(SignedDuration::from_secs(span_s))
+            .unwrap_or(Timestamp::MIN);
+
+        let mut offsets = vec![(from.as_second(), zone.to_offset(from).seconds())];
+        let changes = zone.following(from).map(|transition| {
+            (
+                transition.timestamp().as_second(),
+                transition.offset().seconds(),
+            )
+        });
+        offsets.extend(changes.take_while(|(at_s, _)| *at_s <= self.end.as_second() + span_s));
+        offsets.dedup_by_key(|(_, offset_s)| *offset_s);
+        offsets
+    }
+
+    fn named_clock(&self, zone: &str) -> Option<Clock> {
+        let mut clocks = locked(&self.clocks);
+        let name = zone.to_ascii_lowercase();
+        if let Some(clock) = clocks.get(&name) {
+            return Some(clock.clone());
+        }
+        let clock = self.clock(&time_text::zone(zone)?);
+        clocks.insert(name, clock.clone());
+        Some(clock)
+    }
+
+    /// The readings by the clock of a zone, or by the person's own. `None` if no zone has this
+    /// name.
+    pub(super) fn buckets(&self, zone: Option<&str>) -> Option<Arc<Buckets>> {
+        let clock = match zone {
+            Some(name) => self.named_clock(name)?,
+            None => self.clock(&self.zone),
+        };
+        let mut by_clock = locked(&self.by_clock);
+        if let Some(buckets) = by_clock.get(&clock) {
+            return Some(Arc::clone(buckets));
+        }
+
+        let time_zone = match zone {
+            Some(name) => time_text::zone(name)?,
+            None => self.zone.clone(),
+        };
+        let buckets = Arc::new(Buckets::of(self, &time_zone));
+        if by_clock.len() < CLOCKS_MAX {
+            by_clock.insert(clock, Arc::clone(&buckets));
+        }
+        Some(buckets)
+    }
+}
+
+/// Some minutes of a weekday, and what a kWh costs then. Monday is 0.
+pub(super) struct Band {
+    pub(super) weekday: usize,
+    pub(super) minutes: Range<u16>,
+    pub(super) millionths: i128,
+}
+
+/// The energy of all Mondays, say, of one month.
+#[derive(Default)]
+struct Weekday {
+    daily: i128,
+    /// Each minute at which readings start, with the energy of all that start then or earlier.
+    running: Vec<(u16, i128)>,
+}
+
+impl Weekday {
+    /// The energy before a minute, times the minutes of a day, so that a daily reading is spread
+    /// without a remainder.
+    fn before(&self, minute: u16) -> Option<i128> {
+        let earlier = &self.running[..self.running.partition_point(|(start, _)| *start < minute)];
+        let timed = earlier.last().map_or(0, |(_, energy)| *energy);
+        timed
+            .checked_mul(DAY_MINUTES.into())?
+            .checked_add(self.daily.checked_mul(minute.into())?)
+    }
+}
+
+/// A year's energy by month, weekday and minute.
+pub(super) struct Buckets {
+    months: Vec<[Weekday; 7]>,
+    /// For each minute of a day, whether a reading goes on across its start.
+    is_inside: Vec<bool>,
+}
+
+impl Buckets {
+    fn of(year: &Year, zone: &TimeZone) -> Self {
+        let week = |days: &[i128; 7]| {
+            days.map(|daily| Weekday {
+                daily,
+                running: Vec::new(),
+            })
+        };
+        let mut months: Vec<[Weekday; 7]> = year.daily.iter().map(week).collect();
+        let mut is_inside = vec![false; DAY_MINUTES.into()];
+
+        for reading in &year.timed {
+            let local = zone.to_datetime(reading.start);
+            let minute = u16::from(local.hour().unsigned_abs()) * 60
+                + u16::from(local.minute().unsigned_abs());
+            for later in minute + 1..minute + reading.minutes {
+                is_inside[usize::from(later % DAY_MINUTES)] = true;
+            }
+
+            let starts = &mut months[reading.month][weekday(local.date())].running;
+            match starts.binary_search_by_key(&minute, |(minute, _)| *minute) {
+                Ok(index) => starts[index].1 += reading.energy,
+                Err(index) => starts.insert(index, (minute, reading.energy)),
+            }
+        }
+
+        // Turn the energy of each minute into a running total.
+        for day in months.iter_mut().flatten() {
+            let mut sum = 0;
+            for (_, energy) in &mut day.running {
+                sum += *energy;
+                *energy = sum;
+            }
+        }
+        Self { months, is_inside }
+    }
+
+    /// Whether the price changes in the middle of a reading, which then costs the price at its
+    /// start.
+    pub(super) fn has_cut_readings(&self, bands: &[Band]) -> bool {
+        let is_cut = |pair: &[Band]| {
+            pair[0].millionths != pair[1].millionths
+                && self.is_inside[usize::from(pair[1].minutes.start)]
+        };
+        bands.windows(2).any(is_cut)
+    }
+
+    /// What the energy of each month costs, or `None` on overflow.
+    pub(super) fn costs(&self, bands: &[Band]) -> Option<Vec<i128>> {
+        self.months
+            .iter()
+            .map(|week| week_cost(week, bands))
+            .collect()
+    }
+}
+
+fn week_cost(week: &[Weekday; 7], bands: &[Band]) -> Option<i128> {
+    let mut cost = 0_i128;
+    for band in bands {
+        let day = &week[band.weekday];
+        let energy = day
+            .before(band.minutes.end)?
+            .checked_sub(day.before(band.minutes.start)?)?;
+        cost = cost.checked_add(energy.checked_mul(band.millionths)?)?;
+    }
+    Some(cost)
+}
+
+fn weekday(day: Date) -> usize {
+    usize::from(day.weekday().to_monday_zero_offset().unsigned_abs())
+}

@@ -1,0 +1,272 @@
+//! The node's own records in memory, for search, lists and sums. The index is never on disk, and
+//! holds nothing that others lend.
+//!
+//! Each record is held once, in a compact encoding, and a search scans them all. The values are in
+//! the clear, so `lock` wipes them with the keys. The index is filled in the background after
+//! unlocking. Each commit names the records that it changed, and these are read again before the
+//! next answer.
+//!
+//! The values of gifts that are not accepted can be found and listed. [`Index::each`], from which
+//! the books, the register of companies and queries get their records, leaves them out.
+
+mod books;
+mod budget;
+mod customers;
+mod encoding;
+pub mod links;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod query;
+mod refresh;
+mod search;
+mod table;
+#[cfg(test)]
+mod tests;
+mod words;
+
+use std::{cmp::Ordering, collections::BTreeMap, fmt, sync::Arc};
+
+use allod_finance::row::Row;
+use allod_protocol::{model::id::RelationshipId, operations::scan::Scanned};
+use serde_json::Value as Json;
+
+pub use self::{books::LazyBooks, search::SearchHit};
+use self::{
+    budget::Budgets,
+    encoding::{Detail, Record, as_str},
+    table::{Pages, Table},
+};
+
+/// The capacity that is retained for encoding a record. Few are larger.
+const ENCODED_BYTES: usize = 16 << 10;
+
+/// The index of an unlocked node.
+pub struct Index {
+    /// The kinds that have records.
+    tables: BTreeMap<String, Table>,
+    /// The node's name, by which finance recognises transfers to the owner's own accounts.
+    owner: String,
+    books: Option<Arc<LazyBooks>>,
+    are_books_stale: bool,
+    /// How many records were put so far.
+    revision: u64,
+    budgets: Budgets,
+    /// Where each record is encoded. It is zeroed after each.
+    encoded: Vec<u8>,
+}
+
+impl Index {
+    fn new(owner: &str) -> Self {
+        Self {
+            tables: BTreeMap::new(),
+            owner: owner.to_owned(),
+            books: None,
+            are_books_stale: false,
+            revision: 0,
+            budgets: Budgets::default(),
+            encoded: Vec::with_capacity(ENCODED_BYTES),
+        }
+    }
+
+    /// Adds or replaces a record. A record without fields is removed.
+    fn put(&mut self, record: &Scanned<'_>) {
+        let table = match self.tables.get_mut(record.kind) {
+            Some(table) => table,
+            None => self.tables.entry(record.kind.to_owned()).or_default(),
+        };
+        self.revision += 1;
+        table.revision = self.revision;
+
+        let old = table.get(record.id);
+        if let Some(old) = old {
+            self.budgets.remove(old);
+        }
+        if !record.fields.is_empty() {
+            encode_within_budget(record, &mut self.budgets, &mut self.encoded);
+        }
+        let new = Record::first(&self.encoded);
+
+        if !self.are_books_stale
+            && let Some(books) = &self.books
+        {
+            self.are_books_stale = books.depend_on(record.kind, old, new);
+        }
+
+        if old.is_some() {
+            table.remove(record.id);
+        }
+        if let Some(new) = new {
+            table.insert(new);
+        } else if table.records == 0 {
+            self.tables.remove(record.kind);
+        }
+
+        wipe(&mut self.encoded);
+        self.encoded.shrink_to(ENCODED_BYTES);
+    }
+
+    /// Whether it lacks some of what others gave or mailed, because that exceeds their budget.
+    #[must_use]
+    pub fn is_over_budget(&self) -> bool {
+        self.budgets.is_reached()
+    }
+
+    /// The memory that its records take.
+    #[must_use]
+    pub fn bytes(&self) -> u64 {
+        self.tables.values().map(|table| table.bytes() as u64).sum()
+    }
+
+    /// A number that changes with each record of this kind. It can be compared for as long as the
+    /// same books last.
+    #[must_use]
+    pub fn revision(&self, kind: &str) -> u64 {
+        self.tables.get(kind).map_or(0, |table| table.revision)
+    }
+
+    /// How many records each giver gave unasked, by kind.
+    #[must_use]
+    pub fn gifts(&self) -> Vec<(RelationshipId, String, u64)> {
+        let mut gifts = Vec::new();
+        for (kind, table) in &self.tables {
+            for (giver, count) in &table.givers {
+                gifts.push((*giver, kind.clone(), u64::from(*count)));
+            }
+        }
+        gifts
+    }
+
+    /// The records of a kind that a giver gave unasked, newest first.
+    #[must_use]
+    pub fn given(&self, giver: RelationshipId, kind: &str) -> Vec<String> {
+        let given = self
+            .of_kind(kind)
+            .filter(|record| record.giver() == Some(giver))
+            .collect();
+        page(given, Record::by_day, 0, u32::MAX)
+            .map(|record| record.path(kind))
+            .collect()
+    }
+
+    /// Visits each record of a kind in the order of ids, without the values of gifts that are not
+    /// accepted.
+    pub fn each(&self, kind: &str, visit: &mut dyn FnMut(&Row)) {
+        if let Some(pages) = self.pages(kind) {
+            pages.each(visit);
+        }
+    }
+
+    /// One field of the record `kind/id` as text, unless it is a given value that is not accepted.
+    #[must_use]
+    pub fn text(&self, record: &str, field: &str) -> Option<String> {
+        let found = self
+            .record(record)?
+            .own_fields()
+            .find(|candidate| candidate.name == field.as_bytes())?;
+        Some(as_str(found.text).to_owned())
+    }
+
+    /// When the oldest of a record's values was written.
+    #[must_use]
+    pub fn first_written(&self, record: &str) -> Option<allod_protocol::model::time::Timestamp> {
+        self.record(record)?.fields().map(|field| field.at).min()
+    }
+
+    /// A record's fields, in the form of [`Index::records`].
+    #[must_use]
+    pub fn fields(&self, record: &str) -> Json {
+        match self.record(record) {
+            Some(record) => record.json(|_| true),
+            None => Json::Object(Default::default()),
+        }
+    }
+
+    /// Whether any record of this kind has this field.
+    #[must_use]
+    pub fn has_field(&self, kind: &str, field: &str) -> bool {
+        self.of_kind(kind).any(|record| {
+            record
+                .fields()
+                .any(|candidate| candidate.name == field.as_bytes())
+        })
+    }
+
+    /// Each kind with how many records it has.
+    #[must_use]
+    pub fn kinds(&self) -> Vec<(String, u64)> {
+        self.tables
+            .iter()
+            .map(|(kind, table)| (kind.clone(), table.records))
+            .collect()
+    }
+
+    /// Returns a page of a kind's records, newest first and then by name. Each maps field names to
+    /// `{"value","type"}`.
+    #[must_use]
+    pub fn records(&self, kind: &str, skip: u32, limit: u32) -> Vec<(String, Json)> {
+        let records = page(self.of_kind(kind).collect(), Record::by_day, skip, limit);
+        records
+            .map(|record| (record.path(kind), record.json(|_| true)))
+            .collect()
+    }
+
+    fn pages(&self, kind: &str) -> Option<&Pages> {
+        self.tables.get(kind).map(|table| &table.pages)
+    }
+
+    fn of_kind(&self, kind: &str) -> impl Iterator<Item = Record<'_>> + use<'_> {
+        self.pages(kind).into_iter().flat_map(Pages::records)
+    }
+
+    fn record(&self, path: &str) -> Option<Record<'_>> {
+        let (kind, id) = path.split_once('/')?;
+        self.tables.get(kind)?.get(id)
+    }
+}
+
+/// Prints no record, so that none can reach a log.
+impl fmt::Debug for Index {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Index(..)")
+    }
+}
+
+/// Encodes a record into the empty `buffer`, and charges it to its budget. If that is used up, the
+/// record is encoded without the values that would be charged.
+fn encode_within_budget(record: &Scanned<'_>, budgets: &mut Budgets, buffer: &mut Vec<u8>) {
+    encoding::encode(record, Detail::Full, buffer);
+    if Record::first(buffer).is_none_or(|full| budgets.admit(full)) {
+        return;
+    }
+
+    wipe(buffer);
+    encoding::encode(record, Detail::WithoutCharged, buffer);
+    if let Some(reduced) = Record::first(buffer) {
+        budgets.add(reduced);
+    }
+}
+
+/// Zeroes and empties a buffer, so that no value stays behind in its memory.
+fn wipe(buffer: &mut Vec<u8>) {
+    buffer.fill(0);
+    buffer.clear();
+}
+
+/// One page of the records in this order. Only that page is sorted.
+fn page<'a>(
+    mut records: Vec<Record<'a>>,
+    order: impl Fn(&Record<'a>, &Record<'a>) -> Ordering,
+    skip: u32,
+    limit: u32,
+) -> impl Iterator<Item = Record<'a>> {
+    let start = skip as usize;
+    let end = skip.saturating_add(limit) as usize;
+    if end < records.len() {
+        records.select_nth_unstable_by(end, &order);
+        records.truncate(end);
+    }
+    if start < records.len() {
+        records.select_nth_unstable_by(start, &order);
+        records[start..].sort_unstable_by(&order);
+    }
+    records.into_iter().skip(start)
+}

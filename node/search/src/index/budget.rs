@@ -1,0 +1,173 @@
+//! Limits what others can make the index hold: the values of gifts, and the text of files that came
+//! by mail.
+//!
+//! A record beyond its budget is indexed without these. It stays whole in the store, and is indexed
+//! whole again once the budget allows it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use allod_protocol::{model::limits::LABEL_MAX_BYTES, sharing::gift::ID_PREFIX};
+
+use super::encoding::{DOCUMENT_TEXT, MAIL_RECEIVED_AT, Record};
+
+/// The most that a field takes besides its texts.
+const FIELD_BYTES: usize = 20;
+
+/// What is charged.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Class {
+    /// Given values that await acceptance.
+    Waiting,
+    /// The long values of accepted gifts and of answers to requests. Payments and readings have
+    /// none.
+    Given,
+    /// The text of a mail's files, at about 3 KB a bill.
+    Mail,
+}
+
+impl Class {
+    /// The budget for one party, and for all parties together.
+    pub(super) const fn max_bytes(self) -> [usize; 2] {
+        match self {
+            Self::Waiting => [8 << 20, 16 << 20],
+            Self::Given => [32 << 20, 64 << 20],
+            Self::Mail => [4 << 20, 32 << 20],
+        }
+    }
+}
+
+/// Whom a record is charged to.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+struct Party {
+    class: Class,
+    /// A giver's id or a confirmed sender. It is empty for all unconfirmed senders together, and
+    /// for all answers.
+    name: Vec<u8>,
+}
+
+/// How many bytes are charged to whom.
+#[derive(Default)]
+pub(super) struct Budgets {
+    used_by_party: BTreeMap<Party, usize>,
+    used_by_class: [usize; 3],
+    /// The parties of whom something is left out.
+    over_budget: BTreeSet<Party>,
+}
+
+impl Budgets {
+    /// Charges a record if its party is within its budget, and returns whether it is.
+    pub(super) fn admit(&mut self, record: Record<'_>) -> bool {
+        let Some((party, _)) = charge_of(record) else {
+            return true;
+        };
+
+        let has_capacity = self.is_below_share(&party, 1);
+        if has_capacity {
+            self.add(record);
+        } else {
+            self.over_budget.insert(party);
+        }
+        has_capacity
+    }
+
+    /// Charges a record, even beyond the budget.
+    pub(super) fn add(&mut self, record: Record<'_>) {
+        if let Some((party, bytes)) = charge_of(record) {
+            self.used_by_class[party.class as usize] += bytes;
+            *self.used_by_party.entry(party).or_default() += bytes;
+        }
+    }
+
+    /// Undoes the charge for a record.
+    pub(super) fn remove(&mut self, record: Record<'_>) {
+        if let Some((party, bytes)) = charge_of(record) {
+            self.used_by_class[party.class as usize] -= bytes;
+            let remaining = self.used_by_party.remove(&party).unwrap_or(bytes) - bytes;
+            if remaining > 0 {
+                self.used_by_party.insert(party, remaining);
+            }
+        }
+    }
+
+    /// Whether values were left out that would fit now. Half of the budget must be free, so that
+    /// nobody can force a refill with each small change.
+    pub(super) fn is_worth_refilling(&self) -> bool {
+        self.over_budget
+            .iter()
+            .any(|party| self.is_below_share(party, 2))
+    }
+
+    #[cfg(test)]
+    pub(super) fn bytes(&self) -> usize {
+        self.used_by_class.iter().sum()
+    }
+
+    /// Whether anything was left out.
+    pub(super) fn is_reached(&self) -> bool {
+        !self.over_budget.is_empty()
+    }
+
+    /// Whether the party and its class each use less than their budget divided by `divisor`.
+    fn is_below_share(&self, party: &Party, divisor: usize) -> bool {
+        let [party_max, class_max] = party.class.max_bytes();
+        let party_used = self.used_by_party.get(party).copied().unwrap_or(0);
+        let class_used = self.used_by_class[party.class as usize];
+        party_used < party_max / divisor && class_used < class_max / divisor
+    }
+}
+
+/// Whom a record is charged to, and how many bytes.
+fn charge_of(record: Record<'_>) -> Option<(Party, usize)> {
+    if record.id().starts_with(ID_PREFIX.as_bytes()) || record.giver().is_some() {
+        gift_charge(record)
+    } else {
+        mail_charge(record)
+    }
+}
+
+fn gift_charge(record: Record<'_>) -> Option<(Party, usize)> {
+    let bytes: usize = record
+        .fields()
+        .filter(|field| field.waits || field.text.len() > LABEL_MAX_BYTES)
+        .map(|field| {
+            FIELD_BYTES
+                + field.name.len()
+                + field.source.len()
+                + field.text.len()
+                + field.searched.len()
+        })
+        .sum();
+    if bytes == 0 {
+        return None;
+    }
+
+    let class = if record.fields().any(|field| field.waits) {
+        Class::Waiting
+    } else {
+        Class::Given
+    };
+    let name = record
+        .giver()
+        .map(|giver| giver.as_bytes().to_vec())
+        .unwrap_or_default();
+    Some((Party { class, name }, bytes))
+}
+
+fn mail_charge(record: Record<'_>) -> Option<(Party, usize)> {
+    let field = |name: &str| record.fields().find(|field| field.name == name.as_bytes());
+    let content = field(DOCUMENT_TEXT)?;
+    // A document that did not come by mail is free.
+    field(MAIL_RECEIVED_AT)?;
+
+    let name = field("sender")
+        .map(|sender| sender.text.to_vec())
+        .unwrap_or_default();
+    let bytes = FIELD_BYTES + content.text.len() + content.searched.len();
+    Some((
+        Party {
+            class: Class::Mail,
+            name,
+        },
+        bytes,
+    ))
+}

@@ -1,0 +1,105 @@
+//! Finds a company's records by whether they are linked, which means about one customer or about
+//! everybody.
+
+use super::{
+    Index,
+    encoding::{Record, as_str},
+    page,
+    words::{self, Fit, Words},
+};
+
+/// Phone numbers are compared by this many last digits, so that a country's prefix makes no
+/// difference.
+const PHONE_DIGITS: usize = 9;
+/// Part of the name of each field that holds a phone number.
+pub(super) const PHONE: &str = "phone";
+/// The most records that one lookup returns.
+const FOUND_MAX: usize = 1_000;
+/// The most words in one lookup. Further ones are ignored.
+const WORDS_MAX: usize = 6;
+
+/// How to look for unlinked records. Case and accents make no difference.
+#[derive(Clone, Copy)]
+pub enum Lookup<'t> {
+    /// One field has these words in this order.
+    Phrase(&'t str),
+    /// Each word is in some field.
+    Words(&'t str),
+    /// Each word begins a word of some field.
+    Beginnings(&'t str),
+    /// A field holds this phone number, however it is written.
+    Phone(&'t str),
+}
+
+/// The digits by which a phone number is compared. `None` if the text has too few.
+#[must_use]
+pub fn phone_key(text: &str) -> Option<String> {
+    let digits: String = text.chars().filter(char::is_ascii_digit).collect();
+    let start = digits.len().checked_sub(PHONE_DIGITS)?;
+    Some(digits[start..].to_owned())
+}
+
+impl Index {
+    /// Returns the paths of up to 1,000 unlinked records, in order.
+    #[must_use]
+    pub fn unlinked(&self, lookup: Lookup<'_>) -> Vec<String> {
+        let found = match lookup {
+            Lookup::Words(text) => self.unlinked_by_words(text, Fit::Whole),
+            Lookup::Beginnings(text) => self.unlinked_by_words(text, Fit::Beginning),
+            Lookup::Phrase(text) => self.unlinked_by_phrase(text),
+            Lookup::Phone(text) => self.unlinked_by_phone(text),
+        };
+        found.unwrap_or_default()
+    }
+
+    fn unlinked_by_words(&self, text: &str, worst_fit: Fit) -> Option<Vec<String>> {
+        let words = Words::of(text, WORDS_MAX)?;
+        let has_word = |record: Record<'_>, word: &[u8]| {
+            let mut fits = record
+                .fields()
+                .filter_map(|field| words::fit(word, field.searched));
+            fits.any(|fit| fit <= worst_fit)
+        };
+        Some(self.unlinked_with(words.longest(), |record| {
+            words.iter().all(|word| has_word(record, word))
+        }))
+    }
+
+    fn unlinked_by_phrase(&self, text: &str) -> Option<Vec<String>> {
+        let words = Words::of(text, usize::MAX)?;
+        Some(self.unlinked_with(words.longest(), |record| {
+            record
+                .fields()
+                .any(|field| words.are_phrase_in(field.searched))
+        }))
+    }
+
+    fn unlinked_by_phone(&self, text: &str) -> Option<Vec<String>> {
+        let key = phone_key(text)?;
+        Some(self.unlinked_with(PHONE.as_bytes(), |record| {
+            let mut phones = record
+                .fields()
+                .filter(|field| as_str(field.name).contains(PHONE));
+            phones.any(|phone| phone_key(as_str(phone.searched)).as_ref() == Some(&key))
+        }))
+    }
+
+    /// The paths of the first unlinked records that match. To speed the scan up, each of them must
+    /// have the folded bytes of `needle` in a text or in the name of a field.
+    fn unlinked_with(&self, needle: &[u8], matches: impl Fn(Record<'_>) -> bool) -> Vec<String> {
+        let mut paths = Vec::new();
+        for (kind, table) in &self.tables {
+            let mut found = Vec::new();
+            table.pages.scan(needle, |record| {
+                if !record.is_linked() && matches(record) {
+                    found.push(record);
+                }
+            });
+
+            let remaining = (FOUND_MAX - paths.len()) as u32;
+            let first = page(found, |a, b| a.id().cmp(b.id()), 0, remaining);
+            paths.extend(first.map(|record| record.path(kind)));
+        }
+        paths
+    }
+}

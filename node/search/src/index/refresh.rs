@@ -1,0 +1,116 @@
+//! Fills the index from the store, and brings it up to date with the commits since.
+//!
+//! The index travels to the engine's thread inside a task, so that no record is copied on its way.
+//! Each task is one short step, and other commands run in between.
+
+use allod_core::{
+    changes::Changes,
+    failure::Failure,
+    system::{System, typed},
+};
+use allod_protocol::{
+    model::path::RecordPath,
+    operations::scan,
+    step::{
+        command::Command,
+        task::Task,
+        tx::{RecordChange, StepError, Tx},
+    },
+};
+
+use super::Index;
+
+/// Records that one step reads in the store's order, and by their paths. Either takes a few
+/// milliseconds.
+const SCANNED_PER_STEP: usize = 1_000;
+const LOOKED_UP_PER_STEP: usize = 250;
+
+impl Index {
+    /// Returns this index, or a new one, with all that was committed so far. After a failure there
+    /// is no index.
+    pub async fn refreshed(
+        index: Option<Self>,
+        system: &dyn System,
+        changes: &Changes,
+        owner: &str,
+    ) -> Result<Self, Failure> {
+        let (Some(changes), Some(mut index)) = (changes.take_records(), index) else {
+            return Self::filled(system, owner).await;
+        };
+
+        let mut stale = Vec::new();
+        for change in changes {
+            match change {
+                RecordChange::Record(record) => stale.push(record),
+                RecordChange::Gift(giver, kind) => {
+                    let given = index.given(giver, kind.as_str());
+                    stale.extend(given.iter().flat_map(|record| record.parse::<RecordPath>()));
+                }
+            }
+        }
+
+        while !stale.is_empty() {
+            let task = ReadAgain { index, stale };
+            (ReadAgain { index, stale }, _) = typed(system.read_erased(task.erase()).await?)?;
+        }
+        if index.budgets.is_worth_refilling() {
+            drop(index);
+            return Self::filled(system, owner).await;
+        }
+
+        // Freeing the books takes too long for the engine's thread, so a step only marks them.
+        index.books.take_if(|_| index.are_books_stale);
+        Ok(index)
+    }
+
+    async fn filled(system: &dyn System, owner: &str) -> Result<Self, Failure> {
+        let mut fill = Fill {
+            index: Self::new(owner),
+            after: None,
+        };
+        loop {
+            (fill, _) = typed(system.read_erased(fill.erase()).await?)?;
+            if fill.after.is_none() {
+                return Ok(fill.index);
+            }
+        }
+    }
+}
+
+/// Adds the next records of the store.
+#[derive(Debug)]
+struct Fill {
+    index: Index,
+    after: Option<RecordPath>,
+}
+
+impl Task for Fill {
+    type Output = Self;
+
+    fn run(mut self, tx: &mut Tx<'_>) -> Result<Self, StepError> {
+        self.after = scan::page(tx, self.after.as_ref(), SCANNED_PER_STEP, &mut |record| {
+            self.index.put(record)
+        })?;
+        Ok(self)
+    }
+}
+
+/// Reads some of the stale records as they are now.
+#[derive(Debug)]
+struct ReadAgain {
+    index: Index,
+    stale: Vec<RecordPath>,
+}
+
+impl Task for ReadAgain {
+    type Output = Self;
+
+    fn run(mut self, tx: &mut Tx<'_>) -> Result<Self, StepError> {
+        let start = self.stale.len().saturating_sub(LOOKED_UP_PER_STEP);
+        let count = scan::these(tx, &self.stale[start..], &mut |record| {
+            self.index.put(record)
+        })?;
+        self.stale.drain(start..start + count);
+        Ok(self)
+    }
+}

@@ -1,0 +1,152 @@
+//! Finds and ranks the fields that contain the search words.
+
+use std::{cmp::Reverse, collections::BTreeMap};
+
+use allod_formats::time_text::known_time;
+use serde_json::Value as Json;
+
+use super::{
+    Index,
+    encoding::{Field, Record, TEXT_MAX_BYTES, as_str},
+    words::{Fit, Words},
+};
+
+/// All texts of dated records rank as if they had this length, that of a short label, so that they
+/// stay in the order of their days. A name or a city comes before them, and a long note after them.
+const DATED_BYTES: usize = 40;
+/// The fields that are shown beside a hit.
+const BESIDE: [&str; 4] = ["date", "amount", "currency", "unit"];
+
+/// A field that matched a search.
+pub struct SearchHit {
+    pub path: String,
+    /// The record's name, unless that is the matched field itself.
+    pub record: Option<String>,
+    /// The record's `date`, `amount`, `currency` and `unit`, in the form of [`Index::records`].
+    pub beside: Json,
+    pub value: Json,
+    pub value_type: String,
+    pub at: String,
+    pub source: String,
+}
+
+impl SearchHit {
+    fn new(kind: &str, record: Record<'_>, field: &Field<'_>) -> Self {
+        let name = record
+            .name()
+            .filter(|name| name.text != field.text)
+            .map(|name| as_str(name.text));
+        Self {
+            path: format!("{}/{}", record.path(kind), as_str(field.name)),
+            record: name.map(|name| name[..name.floor_char_boundary(TEXT_MAX_BYTES)].to_owned()),
+            beside: record.json(|name| BESIDE.contains(&name)),
+            value: field.value(),
+            value_type: field.of.as_str().to_owned(),
+            at: known_time(field.at),
+            source: as_str(field.source).to_owned(),
+        }
+    }
+}
+
+/// A hit's position among the results. The smallest is the best.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Rank {
+    fit: Fit,
+    ranked_bytes: usize,
+    day: Reverse<u64>,
+    bytes: usize,
+    /// How many hits were found before it. It keeps the order the same from one page of results to
+    /// the next.
+    sequence: usize,
+}
+
+/// Collects the best hits of a search.
+struct BestHits<'a> {
+    limit: usize,
+    hits: BTreeMap<Rank, (&'a str, Record<'a>, Field<'a>)>,
+    /// The rank that a hit must beat, once there are enough.
+    threshold: Option<Rank>,
+    found_count: usize,
+}
+
+impl<'a> BestHits<'a> {
+    /// Adds the fields of a record that match well enough.
+    fn consider(&mut self, kind: &'a str, record: Record<'a>, words: &Words) {
+        // Comparing words is the slow part, so it is skipped where even a perfect match would lose.
+        if self
+            .threshold
+            .is_some_and(|threshold| self.best_possible(record, 0) > threshold)
+        {
+            return;
+        }
+
+        for field in record.fields() {
+            let best_possible = self.best_possible(record, field.searched.len());
+            if !self.beats_threshold(best_possible) {
+                continue;
+            }
+            let Some(fit) = words.fit(field.searched) else {
+                continue;
+            };
+            let rank = Rank {
+                fit,
+                ..best_possible
+            };
+            if !self.beats_threshold(rank) {
+                continue;
+            }
+
+            self.found_count += 1;
+            self.hits.insert(rank, (kind, record, field));
+            if self.hits.len() > self.limit {
+                self.threshold = self.hits.pop_last().map(|(rank, _)| rank);
+            }
+        }
+    }
+
+    /// The rank of the next hit, if it matches whole words in a text of this length.
+    fn best_possible(&self, record: Record<'_>, bytes: usize) -> Rank {
+        let day = record.day();
+        Rank {
+            fit: Fit::Whole,
+            ranked_bytes: if day > 0 { DATED_BYTES } else { bytes },
+            day: Reverse(day),
+            bytes,
+            sequence: self.found_count,
+        }
+    }
+
+    fn beats_threshold(&self, rank: Rank) -> bool {
+        self.threshold.is_none_or(|threshold| rank < threshold)
+    }
+}
+
+impl Index {
+    /// The fields in which each word begins a word. Whole words come first. Among those that fit
+    /// equally well, short texts come before long ones, and dated records newest first.
+    #[must_use]
+    pub fn search(&self, text: &str, kind: Option<&str>, limit: usize) -> Vec<SearchHit> {
+        let Some(words) = Words::of(text, usize::MAX) else {
+            return Vec::new();
+        };
+
+        let mut best = BestHits {
+            limit,
+            hits: BTreeMap::new(),
+            threshold: None,
+            found_count: 0,
+        };
+        for (table_kind, table) in &self.tables {
+            if kind.is_none_or(|kind| kind == table_kind) {
+                table.pages.scan(words.longest(), |record| {
+                    best.consider(table_kind, record, &words)
+                });
+            }
+        }
+
+        best.hits
+            .into_values()
+            .map(|(kind, record, field)| SearchHit::new(kind, record, &field))
+            .collect()
+    }
+}

@@ -1,0 +1,286 @@
+//! The encoded records of one kind, one after the other in pages.
+//!
+//! A page never grows, since growing would leave a copy of its text behind. Removing a record
+//! closes the gap and zeroes what became free, and a page is wiped when it is dropped.
+
+use std::{
+    collections::{BTreeMap, btree_map::Entry},
+    hash::{BuildHasher, RandomState},
+    sync::Arc,
+};
+
+use allod_finance::row::{Cell, Row};
+use allod_protocol::{model::id::RelationshipId, record::SOURCE_TYPED};
+use memchr::memmem::Finder;
+use zeroize::{Zeroize, Zeroizing};
+
+use super::encoding::{Record, as_str};
+
+/// A record is found by walking its page, and removed by moving the rest of it. Both take about a
+/// microsecond.
+const PAGE_BYTES: usize = 16 << 10;
+/// The list of records to visit gives its memory back after this many, which is half a megabyte.
+const SHRINK_EVERY: usize = 1 << 14;
+
+#[derive(Default)]
+struct RecordPage(Zeroizing<Vec<u8>>);
+
+impl RecordPage {
+    fn of(bytes: &[u8], capacity: usize) -> Self {
+        let mut page = Vec::with_capacity(capacity.max(bytes.len()));
+        page.extend_from_slice(bytes);
+        Self(page.into())
+    }
+
+    /// Each record with its offset.
+    fn records(&self) -> impl Iterator<Item = (usize, Record<'_>)> {
+        let mut next = 0;
+        std::iter::from_fn(move || {
+            let start = next;
+            let record = Record::first(&self.0[next..])?;
+            next += record.bytes().len();
+            Some((start, record))
+        })
+    }
+}
+
+impl Clone for RecordPage {
+    fn clone(&self) -> Self {
+        Self::of(&self.0, self.0.capacity())
+    }
+}
+
+/// The pages of a [`Table`]. A clone is a snapshot, which shares each page until the table changes
+/// it.
+#[derive(Clone, Default)]
+pub(super) struct Pages(Vec<Arc<RecordPage>>);
+
+impl Pages {
+    /// All records, in no particular order.
+    pub(super) fn records(&self) -> impl Iterator<Item = Record<'_>> {
+        self.0
+            .iter()
+            .flat_map(|page| page.records().map(|(_, record)| record))
+    }
+
+    /// Visits at least those records whose searched texts contain these folded bytes.
+    pub(super) fn scan<'a>(&'a self, needle: &[u8], mut visit: impl FnMut(Record<'a>)) {
+        let finder = Finder::new(needle);
+        let longest = self
+            .0
+            .iter()
+            .map(|page| page.0.len())
+            .max()
+            .unwrap_or_default();
+        let mut buffer = Zeroizing::new(vec![0; longest]);
+
+        for page in &self.0 {
+            let lowercase = &mut buffer[..page.0.len()];
+            lowercase.copy_from_slice(&page.0);
+            lowercase.make_ascii_lowercase();
+
+            let mut records = page.records();
+            let mut from = 0;
+            while let Some(hit) = finder.find(&lowercase[from..]).map(|offset| from + offset)
+                && let Some((start, record)) =
+                    records.find(|(start, record)| hit < start + record.bytes().len())
+            {
+                visit(record);
+                from = start + record.bytes().len();
+            }
+        }
+    }
+
+    /// Visits each record in the order of ids, without the values of gifts that are not accepted.
+    pub(super) fn each(&self, visit: &mut dyn FnMut(&Row)) {
+        // They are sorted in reverse, so that the list can shrink from its end while the visitor's
+        // own grows.
+        let mut records = Vec::with_capacity(self.records().count());
+        records.extend(
+            self.records()
+                .map(|record| (id_prefix(record.id()), record)),
+        );
+        records.sort_unstable_by(|(a_prefix, a), (b_prefix, b)| {
+            b_prefix.cmp(a_prefix).then_with(|| b.id().cmp(a.id()))
+        });
+
+        let mut row = Row::default();
+        let mut spare_cells = Vec::new();
+        while let Some((_, record)) = records.pop() {
+            if records.len().is_multiple_of(SHRINK_EVERY) {
+                records.shrink_to_fit();
+            }
+
+            refill_row(&mut row, record, &mut spare_cells);
+            if !row.cells.is_empty() {
+                visit(&row);
+            }
+        }
+    }
+}
+
+/// The first 16 bytes of an id as a number. Most ids differ in them, so they can be sorted without
+/// reading the pages.
+fn id_prefix(id: &[u8]) -> u128 {
+    u128::from_be_bytes(std::array::from_fn(|index| {
+        id.get(index).copied().unwrap_or(0)
+    }))
+}
+
+/// Overwrites a row with a record. It reuses the row's cells and `spare_cells`, so that no cell
+/// costs an allocation.
+fn refill_row(row: &mut Row, record: Record<'_>, spare_cells: &mut Vec<Cell>) {
+    spare_cells.extend(row.cells.drain(..).rev());
+    overwrite(&mut row.id, record.id());
+
+    for field in record.own_fields() {
+        if row.cells.is_empty() {
+            overwrite(&mut row.source, field.source);
+        }
+
+        let mut cell = spare_cells.pop().unwrap_or_default();
+        overwrite(&mut cell.field, field.name);
+        overwrite(&mut cell.text, field.text);
+        cell.of = Some(field.of);
+        cell.is_typed = field.source == SOURCE_TYPED.as_bytes();
+        row.cells.push(cell);
+    }
+}
+
+fn overwrite(text: &mut String, bytes: &[u8]) {
+    text.clear();
+    text.push_str(as_str(bytes));
+}
+
+/// The records of one kind.
+#[derive(Default)]
+pub(super) struct Table {
+    /// See [`super::Index::revision`].
+    pub(super) revision: u64,
+    pub(super) pages: Pages,
+    /// The page that takes new records.
+    open: usize,
+    /// Other pages that have become empty.
+    empty: Vec<usize>,
+    /// For the hash of an id and a page's number, how many such records the page has. The hash is
+    /// keyed, since givers choose ids.
+    places: BTreeMap<(u32, u32), u32>,
+    hasher: RandomState,
+    pub(super) records: u64,
+    /// How many records each giver gave unasked.
+    pub(super) givers: BTreeMap<RelationshipId, u32>,
+}
+
+impl Table {
+    /// Adds a record whose id the table does not have.
+    pub(super) fn insert(&mut self, record: Record<'_>) {
+        self.append_to_page(record.bytes());
+
+        let location = (self.hash(record.id()), self.open as u32);
+        *self.places.entry(location).or_default() += 1;
+        self.records += 1;
+        if let Some(giver) = record.giver() {
+            *self.givers.entry(giver).or_default() += 1;
+        }
+    }
+
+    /// Appends to the open page, after enlarging it or opening another if that is needed.
+    fn append_to_page(&mut self, bytes: &[u8]) {
+        let pages = &mut self.pages.0;
+        match pages.get_mut(self.open) {
+            Some(page) if page.0.capacity() - page.0.len() >= bytes.len() => {
+                Arc::make_mut(page).0.extend_from_slice(bytes);
+            }
+            // A small kind gets a small page, since a giver can invent many kinds.
+            Some(page) if page.0.len() + bytes.len() <= PAGE_BYTES => {
+                let capacity = PAGE_BYTES.min(2 * (page.0.len() + bytes.len()));
+                let mut larger = RecordPage::of(&page.0, capacity);
+                larger.0.extend_from_slice(bytes);
+                *page = Arc::new(larger);
+            }
+            full_page => {
+                let capacity = if full_page.is_some() { PAGE_BYTES } else { 0 };
+                let page = Arc::new(RecordPage::of(bytes, capacity));
+                let former = self.open;
+                self.open = self.empty.pop().unwrap_or(pages.len());
+                match pages.get_mut(self.open) {
+                    Some(empty) => *empty = page,
+                    None => pages.push(page),
+                }
+                self.shrink(former);
+            }
+        }
+    }
+
+    /// Removes a record, if it is there, and zeroes its bytes.
+    pub(super) fn remove(&mut self, id: &str) {
+        let Some((number, start, record)) = self.find(id) else {
+            return;
+        };
+
+        let length = record.bytes().len();
+        let giver = record.giver();
+        let page = &mut Arc::make_mut(&mut self.pages.0[number]).0;
+        let end = page.len() - length;
+        page.copy_within(start + length.., start);
+        page[end..].zeroize();
+        page.truncate(end);
+        self.shrink(number);
+
+        let hash = self.hash(id.as_bytes());
+        count_down(self.places.entry((hash, number as u32)));
+        self.records -= 1;
+        if let Some(giver) = giver {
+            count_down(self.givers.entry(giver));
+        }
+    }
+
+    /// Frees the spare capacity of a page that is more than half empty and takes no new records.
+    fn shrink(&mut self, number: usize) {
+        let page = &mut self.pages.0[number];
+        if number != self.open && page.0.len() * 2 < page.0.capacity() {
+            *page = Arc::new(RecordPage::of(&page.0, 0));
+            if page.0.is_empty() {
+                self.empty.push(number);
+            }
+        }
+    }
+
+    pub(super) fn get(&self, id: &str) -> Option<Record<'_>> {
+        self.find(id).map(|(_, _, record)| record)
+    }
+
+    /// About the memory that it takes.
+    pub(super) fn bytes(&self) -> usize {
+        let locations_bytes = self.places.len() * 2 * size_of::<((u32, u32), u32)>();
+        let pages_bytes: usize = self.pages.0.iter().map(|page| page.0.capacity()).sum();
+        pages_bytes + locations_bytes
+    }
+
+    /// A record with its page and its offset there.
+    fn find(&self, id: &str) -> Option<(usize, usize, Record<'_>)> {
+        let hash = self.hash(id.as_bytes());
+        self.places
+            .range((hash, 0)..)
+            .take_while(|((other_hash, _), _)| *other_hash == hash)
+            .find_map(|((_, number), _)| {
+                let mut records = self.pages.0[*number as usize].records();
+                let (start, record) = records.find(|(_, record)| record.id() == id.as_bytes())?;
+                Some((*number as usize, start, record))
+            })
+    }
+
+    fn hash(&self, id: &[u8]) -> u32 {
+        self.hasher.hash_one(id) as u32
+    }
+}
+
+/// Takes one off a count, and removes it at zero.
+fn count_down<K: Ord>(count: Entry<'_, K, u32>) {
+    if let Entry::Occupied(mut count) = count {
+        *count.get_mut() -= 1;
+        if *count.get() == 0 {
+            count.remove();
+        }
+    }
+}

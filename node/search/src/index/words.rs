@@ -1,0 +1,114 @@
+//! Compares texts word by word, without regard to case and accents.
+//!
+//! A *searched* text is ASCII in any case, or else the result of [`fold`]. So most texts need no
+//! second copy, and all can be compared as bytes.
+
+use std::cmp::Ordering;
+
+use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
+
+/// The text in lowercase and without accents. Signs beyond ASCII become spaces, so that any other
+/// byte beyond ASCII belongs to a word.
+pub(super) fn fold(text: &str) -> String {
+    let plain = |letter: char| match letter {
+        'ς' => 'σ',
+        _ if letter.is_ascii() || letter.is_alphanumeric() => letter,
+        _ => ' ',
+    };
+    text.chars()
+        .flat_map(char::to_lowercase)
+        .nfd()
+        .filter(|letter| !is_combining_mark(*letter))
+        .map(plain)
+        .collect()
+}
+
+/// The alphabetical order of two searched texts.
+pub(super) fn compare(a: &[u8], b: &[u8]) -> Ordering {
+    a.iter()
+        .map(u8::to_ascii_lowercase)
+        .cmp(b.iter().map(u8::to_ascii_lowercase))
+}
+
+/// How well a word matches a text, best first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Fit {
+    Whole,
+    Beginning,
+}
+
+/// The folded words that somebody looks for. There is at least one.
+pub(super) struct Words(Vec<Vec<u8>>);
+
+impl Words {
+    /// Up to `count_max` words of a text, or `None` if it has none.
+    pub(super) fn of(text: &str, count_max: usize) -> Option<Self> {
+        let words: Vec<Vec<u8>> = split(fold(text).as_bytes())
+            .take(count_max)
+            .map(<[u8]>::to_vec)
+            .collect();
+        if words.is_empty() {
+            None
+        } else {
+            Some(Self(words))
+        }
+    }
+
+    pub(super) fn iter(&self) -> impl Iterator<Item = &[u8]> {
+        self.0.iter().map(Vec::as_slice)
+    }
+
+    /// The word that is likely to be the rarest.
+    pub(super) fn longest(&self) -> &[u8] {
+        self.iter()
+            .max_by_key(|word| word.len())
+            .unwrap_or_default()
+    }
+
+    /// The worst fit of any of the words in a searched text, or `None` if one is missing.
+    pub(super) fn fit(&self, text: &[u8]) -> Option<Fit> {
+        self.iter()
+            .try_fold(Fit::Whole, |worst, word| Some(worst.max(fit(word, text)?)))
+    }
+
+    /// Whether a searched text has the words one after the other.
+    pub(super) fn are_phrase_in(&self, text: &[u8]) -> bool {
+        if self.fit(text) != Some(Fit::Whole) {
+            return false;
+        }
+
+        let text_words: Vec<&[u8]> = split(text).collect();
+        text_words.windows(self.0.len()).any(|run| {
+            run.iter()
+                .zip(self.iter())
+                .all(|(found, word)| found.eq_ignore_ascii_case(word))
+        })
+    }
+}
+
+/// The best fit of a folded word in a searched text.
+pub(super) fn fit(word: &[u8], text: &[u8]) -> Option<Fit> {
+    let first = *word.first()?;
+    let last_start = text.len().checked_sub(word.len())?;
+    let mut best = None;
+    for start in memchr::memchr2_iter(first, first.to_ascii_uppercase(), &text[..=last_start]) {
+        let end = start + word.len();
+        let begins_word = start == 0 || !is_in_word(text[start - 1]);
+        if begins_word && text[start..end].eq_ignore_ascii_case(word) {
+            if !text.get(end).copied().is_some_and(is_in_word) {
+                return Some(Fit::Whole);
+            }
+            best = Some(Fit::Beginning);
+        }
+    }
+    best
+}
+
+fn split(text: &[u8]) -> impl Iterator<Item = &[u8]> {
+    text.split(|byte| !is_in_word(*byte))
+        .filter(|word| !word.is_empty())
+}
+
+const fn is_in_word(byte: u8) -> bool {
+    byte.is_ascii_alphanumeric() || !byte.is_ascii()
+}
